@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A writer that hangs in its commits is replaced. One that is busy, or waits for a lock, is not."""
+"""A writer that hangs in its commits is replaced. One that is busy, or waits for a lock or a session, is not."""
 import contextlib
 import time
 
@@ -8,6 +8,7 @@ from faults.everyday.backups import stages
 from faults.scenario import BOTH, scenario
 from faults.scene import FOLDER
 from support.lab_cluster import PROGRAM
+from support.log_holders import commit_computes, fill_a_log, paging
 from support.waiting import patient
 
 READ = "SELECT BENCHMARK(100000, MD5(RAND()))"
@@ -42,6 +43,43 @@ def the_writer_reads_and_ends_no_commit(scene):
         assert noticed < patient(15)
         scene.wait(f"writer={scene.other}")
     scene.wait_back(scene.writer_)
+
+
+def session_that_runs(scene, statement):
+    query = f"SELECT id FROM information_schema.processlist WHERE info LIKE '{statement}%'"
+    return scene.wait_for(statement, lambda: scene.sql(scene.writer_, query))
+
+
+@scenario(moves=1, servers=BOTH, longest=35)
+def the_writer_hangs_beside_an_old_statement(scene):
+    """That statement could be the cause, and is ended first. As that does not help, the writer is replaced."""
+    with scene.session(scene.writer_, "DO SLEEP(600)"):
+        suspect = session_that_runs(scene, "DO SLEEP")
+        with hanging_commits(scene):
+            scene.wait(f"writer={scene.other}")
+    scene.logs(scene.writer_, f"ending session {suspect} of root@localhost")
+    scene.wait_back(scene.writer_)
+
+
+@scenario(longest=30)
+def a_dba_pages_through_the_binary_log(scene):
+    """That holds up all commits. The session is named and ended; the server and an older statement live on."""
+    server, log = server_of(scene, scene.writer_), fill_a_log(scene, scene.writer_)
+    with scene.session(scene.writer_, "DO SLEEP(600)"):
+        bystander = session_that_runs(scene, "DO SLEEP")
+        with scene.beside(PROGRAM, "exec", scene.writer_, "--", "sh", "-c", paging(log, 55)):
+            scene.finds("commits_wait", f"session {session_that_runs(scene, 'SHOW BINLOG')} of root@localhost")
+            scene.writes_go_on()
+        scene.sql(scene.writer_, f"KILL {bystander}")
+    assert server_of(scene, scene.writer_) == server
+
+
+@scenario(servers=BOTH, longest=120)
+def a_commit_of_few_rows_computes_for_long(scene):
+    """It writes no log for longer than a hung server may: the server is left alone."""
+    server = server_of(scene, scene.writer_)
+    scene.note(f"the commit took {commit_computes(scene, scene.writer_, 25):.0f} s")
+    assert server_of(scene, scene.writer_) == server
 
 
 @scenario(servers=BOTH, longest=60)

@@ -7,7 +7,8 @@ import time
 from faults.cancels import only_clients_reach
 from faults.host import switch_on
 from faults.outsider import password
-from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
+from faults.scenario import BOTH, LOSSLESS, MYSQL, enter_again, scenario
+from support.alarms import calm_down
 from support.crowd import crowd
 from support.lab_cluster import WRITER_IP
 from support.waiting import patient
@@ -16,6 +17,7 @@ READER_IPS = ("192.168.0.71", "192.168.0.72", "192.168.0.73")
 LOST_CONNECTION = {2006, 2013}
 POOL_SIZE = 4
 PAIR_WITH_DEVICE = ("--nodes", "M1,M2", "--third-vote", "device", *LOSSLESS)
+PAIR_WITH_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS, "--param", "lease=21")
 
 
 @contextlib.contextmanager
@@ -45,6 +47,18 @@ def switchovers_cost_no_request(scene):
     scene.note(str(pool))
     assert 0 < pool["failed"] <= 2 * POOL_SIZE and set(pool["errors"]) <= LOST_CONNECTION, pool
     assert (pool["cut"], pool["failed but stored"], pool["hanging"]) == (0, 0, 0), pool
+
+
+@scenario(moves=2, servers=BOTH, longest=4)
+def switchovers_cut_no_procedure(scene):
+    """The server shows a call that has committed a row as a SELECT. No call that gets an error was executed."""
+    with crowd(scene, "procedures", POOL_SIZE) as calls:
+        for host in (scene.other, scene.writer_):
+            scene.writes_for(3)  # or the connections count as single requests
+            scene.move_to(host)
+            scene.wait("settled")
+    scene.note(str(calls))
+    assert calls["failed"] and (calls["failed but stored"], calls["hanging"]) == (0, 0), calls
 
 
 @scenario(moves=3, servers=BOTH, longest=20)
@@ -98,6 +112,9 @@ def a_pool_grows_while_the_writer_is_cut_off(scene):
     assert pool["requests"] and pool["hanging"] == 0, pool
 
 
+enter_again(a_pool_grows_while_the_writer_is_cut_off, "with-a-quorum-device", __name__, moves=1, lab=PAIR_WITH_DEVICE, longest=40)
+
+
 @scenario(longest=5)
 def a_lost_slave_costs_the_writer_no_request(scene):
     """Corosync stands still as it does when the writer is cut off, but no connection is reset."""
@@ -106,6 +123,24 @@ def a_lost_slave_costs_the_writer_no_request(scene):
         scene.wait("node=slave1:fenced")
     switch_on(scene, "slave1")
     assert outcome["requests"] and outcome["failed"] == 0, outcome
+
+
+@scenario(lab=PAIR_WITH_VOTER, servers=BOTH, longest=40, spoils=True)
+def a_break_at_the_only_replica_costs_no_request(scene):
+    """The writer hears no other database host for less than Corosync's token: its clients only wait."""
+    def waits():
+        return scene.lab("logs", scene.writer_).count("new client connections wait")
+
+    with crowd(scene, "requests", 8) as outcome, crowd(scene, "pool", POOL_SIZE) as pool:
+        calm_down(scene, (*scene.nodes, "arbiter"))
+        scene.net(scene.other, "cut")
+        scene.wait_for("the writer to notice", waits, 3)
+        scene.stays(2, "the break", waits)
+        scene.net(scene.other, "heal")
+        scene.writes_go_on()
+        scene.writes_for(2)
+    scene.note(f"{outcome}, {pool}")
+    assert all(each["requests"] and (each["failed"], each["hanging"]) == (0, 0) for each in (outcome, pool))
 
 
 @scenario(lab=PAIR_WITH_DEVICE, longest=60, timeouts=True, spoils=True)

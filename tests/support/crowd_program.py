@@ -180,6 +180,32 @@ def pool(connect, count):
     return outcome
 
 
+def procedures(connect, count):
+    """Lasting connections call a procedure that commits a row, and then reads for 0.4 s."""
+    tally, tokens, failed, own = Tally(), itertools.count(time.time_ns()), [], threading.local()
+
+    def request():
+        token = next(tokens)
+        connection, own.connection = getattr(own, "connection", None) or connect(autocommit=True), None
+        try:
+            connection.query(f"CALL place({token})")
+        except pymysql.Error:
+            failed.append(token)
+            raise
+        own.connection = connection
+
+    def outcome():
+        seen = tally.outcome()
+        return {**seen, "failed but stored": connect().cursor().execute("SELECT 1 FROM placed WHERE token IN %s", [[0, *failed]])}
+    with connect() as connection:
+        connection.query("CREATE TABLE IF NOT EXISTS placed (token BIGINT PRIMARY KEY)")
+        connection.query("DROP PROCEDURE IF EXISTS place")
+        connection.query("CREATE PROCEDURE place(t BIGINT) BEGIN INSERT INTO placed VALUES (t); SELECT SLEEP(0.4) INTO @a; END")
+    for _ in range(count):
+        tally.start(request)
+    return outcome
+
+
 def growing_pool(connect, count):
     """One connection writes. While it gets no answer, up to `count` further ones are opened, without a time-out."""
     tally, answered = Tally(), [time.monotonic()]
@@ -207,7 +233,7 @@ def growing_pool(connect, count):
     return tally.outcome
 
 
-KINDS = (idle, transactions, readers, page_views, requests, encrypted_requests, pool, growing_pool)
+KINDS = (idle, transactions, readers, page_views, requests, encrypted_requests, pool, procedures, growing_pool)
 
 
 def main(kind, count, address=None, port=3306):
