@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/db/common_server.h"
 #include "lib/db/error_codes.h"
+#include "lib/db/hold_ups.h"
 #include "lib/db/link_options.h"
 #include "lib/db/log_events.h"
 #include "lib/db/mariadb_answers.h"
@@ -200,11 +201,16 @@ Result<model::ServerSettings> MariadbServer::read_variables()
     for (std::size_t row = 0; row < variables->size(); ++row) {
         settings.variables[variables->text(row, "name")] = variables->text(row, "value");
     }
-    // SHOW MASTER STATUS waits as long as commits do. The filters change only with a restart.
+    // SHOW MASTER STATUS waits as long as commits do, or a client that pages through the log. The
+    // filters change only with a restart.
     const auto facts = read_facts();
-    const auto read = facts && facts->semi_sync.waiting == 0
-                          ? read_log_filters(connection(), "SHOW MASTER STATUS", settings)
-                          : Result<>();
+    const auto stalled = db::read_stalled_writes(connection());
+    const bool is_log_free =
+        facts && facts->semi_sync.waiting == 0 && stalled &&
+        (stalled->longest.count() == 0 || stalled->wait_for_lock) &&
+        std::ranges::none_of(stalled->others, &model::RunningStatement::waits_for_client);
+    const auto read =
+        is_log_free ? read_log_filters(connection(), "SHOW MASTER STATUS", settings) : Result<>();
     RETURN_IF_ERROR(read);
     return settings;
 }

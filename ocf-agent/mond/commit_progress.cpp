@@ -128,6 +128,13 @@ Result<model::CommitSigns> CommitProgress::look(db::Connection& connection)
         signs.waits_for_disk = waits_for_more_than_a_read(server_);
         signs.computes = !work_ || work_->has_worked();
         work_.emplace(server_);
+        signs.commit_computes =
+            !signs.stalled.wait_for_lock &&
+            mysql::has_computing_commit(settings_, [&]() -> Result<model::StalledWrites> {
+                const auto again = db::list_processes(connection);
+                RETURN_IF_ERROR(again);
+                return db::stalled_writes_in(*again, connection.id());
+            });
         const mysql::ThreadMeter threads(server_);
         signs.computing_threads = threads_ ? threads.computing_since(*threads_) : 0;
         threads_ = threads;

@@ -211,7 +211,9 @@ bool is_only_busy(const Settings& /*settings*/)
     return false;
 }
 
-bool has_computing_commit(const Settings& /*settings*/, db::Server& /*server*/)
+bool has_computing_commit(
+    const Settings& /*settings*/,
+    const std::function<Result<model::StalledWrites>()>& /*read_sessions*/)
 {
     return false;
 }

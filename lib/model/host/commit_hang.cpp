@@ -24,7 +24,8 @@ std::vector<RunningStatement> CommitHang::add(const CommitSigns& signs, const Ha
     const auto before = std::exchange(last_, signs).value_or(signs);
     const auto step = std::min(milliseconds(signs.uptime_ms - before.uptime_ms), longest_step);
     waited_ += step;
-    const bool is_computing = is_commit_computing(stalled, signs.computing_threads, step);
+    const bool is_computing =
+        signs.commit_computes || is_commit_computing(stalled, signs.computing_threads, step);
     has_computed_ = has_computed_ || is_computing;
     if (is_computing || has_progress(before, signs, limits)) {
         standstill_ = {};

@@ -20,8 +20,9 @@ struct CommitSigns {
     /// Each of these changes with any write to that log. Empty if the log's files cannot be seen.
     std::string binary_log = {};
     std::string redo_log = {};
-    bool waits_for_disk = false; ///< for anything but a read
-    bool computes = false;       ///< the process as a whole
+    bool waits_for_disk = false;  ///< for anything but a read
+    bool computes = false;        ///< the process as a whole
+    bool commit_computes = false; ///< by a short sample, which fits between a commit's pauses
     /// The threads that have computed since the last look without a pause.
     unsigned computing_threads = 0;
     std::int64_t uptime_ms = 0;

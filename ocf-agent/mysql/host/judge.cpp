@@ -196,7 +196,8 @@ std::optional<model::StalledWrites> look_for_stalled_writes(
     }
     if (stalled->longest.count() > 0 && !stalled->wait_for_lock && !stalled->wait_for_replica &&
         !stalled->has_large_commit) {
-        stalled->has_large_commit = has_computing_commit(settings, server);
+        stalled->has_large_commit =
+            has_computing_commit(settings, [&] { return server.read_stalled_writes(); });
     }
     return *std::move(stalled);
 }

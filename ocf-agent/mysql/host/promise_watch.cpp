@@ -73,8 +73,8 @@ void look_at_variables(
     const auto log_fault = has_filters ? model::log_fault(*read) : last.log_fault;
     // They change only with a restart, which ends this memory as well.
     if (read && !has_filters && !last.has_seen_log_filters) {
-        doubts.push_back({"not checked: the filters of the binary log, because commits are waiting "
-                          "for a replica"});
+        doubts.push_back({"not checked: the filters of the binary log, because a commit or a "
+                          "statement may hold the log's lock"});
     }
     if (!log_fault.empty() && self.is_master) {
         doubts.push_back({cat(log_fault, "; remove the filter from my.cnf")});

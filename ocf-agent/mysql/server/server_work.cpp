@@ -90,20 +90,26 @@ ThreadMeter::ThreadMeter(pid_t server)
         const auto status = read_whole_file(thread->path() / "status");
         const auto sleeps = status.find("\nvoluntary_ctxt_switches:");
         if (status.find("\nState:\tR") != std::string::npos && sleeps != std::string::npos) {
-            running_.insert(
+            const auto times = read_whole_file(thread->path() / "schedstat");
+            running_.emplace(
                 cat(thread->path().filename().string(),
-                    status.substr(sleeps, status.find('\n', sleeps + 1) - sleeps)));
+                    status.substr(sleeps, status.find('\n', sleeps + 1) - sleeps)),
+                times.substr(0, times.find(' ')));
         }
     }
 }
 
 unsigned ThreadMeter::computing_since(const ThreadMeter& earlier) const
 {
-    return static_cast<unsigned>(std::ranges::count_if(
-        running_, [&](const std::string& thread) { return earlier.running_.contains(thread); }));
+    return static_cast<unsigned>(std::ranges::count_if(running_, [&](const auto& thread) {
+        const auto before = earlier.running_.find(thread.first);
+        return before != earlier.running_.end() &&
+               (thread.second.empty() || thread.second != before->second);
+    }));
 }
 
-bool has_computing_commit(const Settings& settings, db::Server& server)
+bool has_computing_commit(
+    const Settings& settings, const std::function<Result<model::StalledWrites>()>& read_sessions)
 {
     constexpr int most_samples = 3;
     constexpr std::chrono::milliseconds thread_sample{100};
@@ -112,7 +118,7 @@ bool has_computing_commit(const Settings& settings, db::Server& server)
         const ThreadMeter before(*process);
         pause_for(thread_sample);
         // Between the two looks, so that it has every statement that can account for a thread.
-        const auto stalled = server.read_stalled_writes();
+        const auto stalled = read_sessions();
         if (!stalled || stalled->sessions == 0) {
             return false;
         }

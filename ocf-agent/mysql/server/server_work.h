@@ -5,14 +5,15 @@
 #pragma once
 
 #include "lib/base/deadline.h"
-#include "lib/db/server.h"
+#include "lib/base/result.h"
+#include "lib/model/server/server_activity.h"
 #include "lib/node/settings.h"
 
 #include <sys/types.h>
 
 #include <chrono>
 #include <functional>
-#include <set>
+#include <map>
 #include <string>
 #include <thread>
 
@@ -39,16 +40,18 @@ public:
     /// Begins to measure.
     explicit ThreadMeter(pid_t server);
 
-    /// How many threads have computed, or waited for a processor, all the time since `earlier`.
+    /// How many threads have computed since `earlier`, and paused only to wait for a processor.
     [[nodiscard]] unsigned computing_since(const ThreadMeter& earlier) const;
 
 private:
-    /// Each running thread's id, with how often it has slept.
-    std::set<std::string> running_;
+    /// By each running thread's id and the number of its sleeps, the processor time that it has
+    /// had.
+    std::map<std::string, std::string> running_;
 };
 
 /// For a server with a session in its commit. True if that commit computes; takes 0.3 s to say no.
-bool has_computing_commit(const Settings& settings, db::Server& server);
+bool has_computing_commit(
+    const Settings& settings, const std::function<Result<model::StalledWrites>()>& read_sessions);
 
 /// For a monitor that has got no answer. True if the server works, and has not been silent for
 /// Settings::busy_timeout().

@@ -157,6 +157,7 @@ TEST_F(AWaitingCommit, DoesNotHangWhileAnythingExplainsItsWait)
         [](CommitSigns& signs) { signs.binary_log.clear(); },
         [](CommitSigns& signs) { signs.redo_log.clear(); },
         [](CommitSigns& signs) { signs.waits_for_disk = true; },
+        [](CommitSigns& signs) { signs.commit_computes = true; },
         [](CommitSigns& signs) { signs.computing_threads = 2; },
         [](CommitSigns& signs) { signs.stalled.wait_for_lock = true; },
         [](CommitSigns& signs) { signs.stalled.wait_for_replica = true; },
