@@ -163,6 +163,9 @@ Result<model::ApplierHoldUp> read_applier_hold_up(Connection& connection)
 
 model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
 {
+    // The agent's own statements wait behind whatever holds up the commits.
+    const auto own_row = row_with(sessions, "Id", std::to_string(own));
+    const auto agent = own_row ? sessions.text(*own_row, "User") : "";
     model::StalledWrites stalled;
     for (std::size_t row = 0; row < sessions.size(); ++row) {
         const auto& state = sessions.text(row, "State");
@@ -176,7 +179,8 @@ model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
             stalled.wait_for_lock = stalled.wait_for_lock || waits_for_lock;
         } else if (const auto id =
                        parse_number<std::uint64_t>(sessions.text(row, "Id")).value_or(own);
-                   id != own && is_client_session(sessions, row) && runs_statement(sessions, row) &&
+                   id != own && sessions.text(row, "User") != agent &&
+                   is_client_session(sessions, row) && runs_statement(sessions, row) &&
                    lock_in(state) == Lock::none) {
             stalled.others.push_back(
                 {.session = id,

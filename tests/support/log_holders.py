@@ -25,13 +25,15 @@ def paging(log, seconds):
 
 def commit_computes(cluster, writer, seconds):
     """A transaction of few rows computes in its commit for longer than that: MariaDB indexes words, MySQL compresses."""
+    rows = 16
     if "MariaDB" in cluster.sql(writer, "SELECT VERSION()"):
         # Unlogged, or each replica would compute as long.
         session = f"USE app; SET sql_log_bin = 0; {LONG_WORDS}"
         table, value = "t MEDIUMTEXT COLLATE utf8mb4_uca1400_as_cs, FULLTEXT (t)", "@words"
     else:
-        session = "USE app; SET binlog_transaction_compression = ON, binlog_transaction_compression_level_zstd = 19"
-        table, value = "t TEXT", f"HEX(CONCAT({', '.join(['RANDOM_BYTES(1024)'] * 30)}))"
+        session = (f"USE app; SET cte_max_recursion_depth = {MOST_ROWS}, binlog_transaction_compression = ON, "
+                   "binlog_transaction_compression_level_zstd = 19")
+        rows, table, value = 100, "t TEXT", f"HEX(CONCAT({', '.join(['RANDOM_BYTES(1024 - i % 2)'] * 30)}))"
 
     def commit(rows):
         clock = "SELECT UNIX_TIMESTAMP(SYSDATE(3));"
@@ -40,7 +42,6 @@ def commit_computes(cluster, writer, seconds):
                   f"SELECT {value} FROM n; {clock} COMMIT; {clock} DROP TABLE texts")
         began, ended = cluster.run_on(writer, "mysql", "-Ne", script, within=600).split()
         return float(ended) - float(began)
-    rows = 16
     while (took := commit(rows)) <= seconds:
         rows = math.ceil(rows * 1.3 * seconds / took)
         assert rows <= MOST_ROWS

@@ -63,6 +63,15 @@ bool has_waiting_thread(pid_t process)
     return false;
 }
 
+/// The monitor's question may wait for a lock that a client holds. If commits do so too, mmm_mond
+/// ends that session.
+bool has_suspect_session(const Settings& settings)
+{
+    const auto server = connect_local(settings, Deadline::after(work_sample));
+    const auto stalled = server ? (*server)->read_stalled_writes() : server.error();
+    return stalled && !model::suspects_of_stall(*stalled, settings.check_timeout).empty();
+}
+
 } // namespace
 
 WorkMeter::WorkMeter(pid_t server)
@@ -143,7 +152,7 @@ bool is_only_busy(const Settings& settings)
     });
     const WorkMeter meter(*server);
     pause_for(work_sample);
-    if (meter.has_worked()) {
+    if (meter.has_worked() || (!is_stopped_or_dying(*server) && has_suspect_session(settings))) {
         return std::chrono::milliseconds(uptime_ms() - since_ms) < settings.busy_timeout();
     }
     // The work may have ended just now.

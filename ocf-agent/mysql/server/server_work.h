@@ -53,8 +53,8 @@ private:
 bool has_computing_commit(
     const Settings& settings, const std::function<Result<model::StalledWrites>()>& read_sessions);
 
-/// For a monitor that has got no answer. True if the server works, and has not been silent for
-/// Settings::busy_timeout().
+/// For a monitor that has got no answer. True if the server works or a session may hold it up, and
+/// it has not been silent for Settings::busy_timeout().
 bool is_only_busy(const Settings& settings);
 
 /// Each statement has a time-out, but a busy server can take longer for all of a monitor's

@@ -138,6 +138,7 @@ TEST(StalledWrites, ComeWithEveryStatementThatMayHoldThemUp)
             {{"2", "app", "Query", "4", "Commit", "INSERT"},
              {"3", "dba", "Query", "5", "Writing to net", "SHOW BINLOG EVENTS"},
              {"4", "app", "Sleep", "70", "", ""},
+             {"8", "mmm_agent", "Query", "5", "starting", "SHOW MASTER STATUS"},
              {"5", "app", "Query", "9", "Waiting for table metadata lock", "ALTER TABLE t FORCE"},
              {"6", "replica", "Binlog Dump", "70", "Writing to net", ""}}),
         1);
