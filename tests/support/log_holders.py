@@ -3,9 +3,7 @@
 """Ordinary work during which a writer ends no commit, and writes no log."""
 import math
 
-# Its collation is slow to compare, since each of these letters stands for a phrase.
-LONG_WORDS = "SELECT GROUP_CONCAT(REPEAT(_utf8mb4 X'EFB7BA', 70), seq SEPARATOR ' ') INTO @words FROM seq_1_to_2000"
-MOST_ROWS = 4999
+MOST_ROWS = 999
 
 
 def fill_a_log(cluster, writer):
@@ -24,25 +22,24 @@ def paging(log, seconds):
 
 
 def commit_computes(cluster, writer, seconds):
-    """A transaction of few rows computes in its commit for longer than that: MariaDB indexes words, MySQL compresses."""
-    rows = 16
-    if "MariaDB" in cluster.sql(writer, "SELECT VERSION()"):
-        # Unlogged, or each replica would compute as long.
-        session = f"USE app; SET sql_log_bin = 0; {LONG_WORDS}"
-        table, value = "t MEDIUMTEXT COLLATE utf8mb4_uca1400_as_cs, FULLTEXT (t)", "@words"
-    else:
-        session = (f"USE app; SET cte_max_recursion_depth = {MOST_ROWS}, binlog_transaction_compression = ON, "
-                   "binlog_transaction_compression_level_zstd = 19")
-        rows, table, value = 100, "t TEXT", f"HEX(CONCAT({', '.join(['RANDOM_BYTES(1024 - i % 2)'] * 30)}))"
+    """A transaction of few rows indexes its words in its commit, for longer than that. Returns for how long."""
+    def numbers(count):
+        return f"WITH RECURSIVE n (i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < {count})"
+    collation = "uca1400_as_cs" if "MariaDB" in cluster.sql(writer, "SELECT VERSION()") else "0900_as_cs"
+    # Such words are slow to compare, since each of their letters stands for a phrase.
+    words = f"({numbers(MOST_ROWS)} SELECT GROUP_CONCAT(REPEAT(_utf8mb4 X'EFB7BA', 70), i SEPARATOR ' ') FROM n)"
+    clock = "SELECT UNIX_TIMESTAMP(SYSDATE(3))"
 
     def commit(rows):
-        clock = "SELECT UNIX_TIMESTAMP(SYSDATE(3));"
-        script = (f"{session}; CREATE TABLE texts (id SERIAL PRIMARY KEY, {table}); BEGIN; "
-                  f"INSERT INTO texts (t) WITH RECURSIVE n (i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < {rows}) "
-                  f"SELECT {value} FROM n; {clock} COMMIT; {clock} DROP TABLE texts")
-        began, ended = cluster.run_on(writer, "mysql", "-Ne", script, within=600).split()
+        """Unlogged, or each replica would compute as long."""
+        began, ended = cluster.run_on(writer, "mysql", "app", "-Ne", f"""
+            SET sql_log_bin = 0, group_concat_max_len = 1000000; SET @words = {words};
+            CREATE TABLE texts (t MEDIUMTEXT COLLATE utf8mb4_{collation}, FULLTEXT (t));
+            BEGIN; INSERT INTO texts {numbers(rows)} SELECT @words FROM n; {clock}; COMMIT; {clock};
+            DROP TABLE texts""", within=600).split()
         return float(ended) - float(began)
+    rows = 8
     while (took := commit(rows)) <= seconds:
         rows = math.ceil(rows * 1.3 * seconds / took)
-        assert rows <= MOST_ROWS
+        assert rows <= MOST_ROWS, took
     return took

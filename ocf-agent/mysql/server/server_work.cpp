@@ -69,7 +69,9 @@ bool has_suspect_session(const Settings& settings)
 {
     const auto server = connect_local(settings, Deadline::after(work_sample));
     const auto stalled = server ? (*server)->read_stalled_writes() : server.error();
-    return stalled && !model::suspects_of_stall(*stalled, settings.check_timeout).empty();
+    // Waiting clients soon take all connections, and then only mmm_mond can see the sessions.
+    return stalled ? !model::suspects_of_stall(*stalled, settings.check_timeout).empty()
+                   : stalled.error().code == Errc::conflict;
 }
 
 } // namespace
