@@ -7,6 +7,8 @@ import contextlib
 from faults.everyday.schema_changes import OSC
 from support.alarms import CALM, calm_down, checks_of, free_share, wait_until_ok
 from support.cluster import ClusterTest
+from support.crowd import crowd
+from support.log_holders import commit_computes, fill_a_log, paging
 from support.wrong_clock import boot_with_wrong_clock
 
 LOSSLESS = ("--durability", "lossless", *CALM)
@@ -53,10 +55,22 @@ class QuietDay(ClusterTest):
     def switch_over(self):
         self.shell("M1", f"mmm_control --strict move_role writer {self.masters()[1]}")
 
+    def break_the_network_shortly(self):
+        """For less than Corosync's token. A pair's writer has no other replica, and its commits wait meanwhile."""
+        replica = self.masters()[1]
+        with crowd(self, "requests", 4) as outcome:
+            self.lab("net", replica, "cut")
+            self.shell(replica, "sleep 2")
+            self.lab("net", replica, "heal")
+            wait_until_ok(self, replica)
+        self.assertEqual((outcome["failed"], outcome["hanging"]), (0, 0), outcome)
+
     def move_and_restart(self):
-        with self.quietly("switchovers"):
-            self.switch_over()
-            self.switch_over()
+        with self.quietly("switchovers under calls of a procedure"), crowd(self, "procedures", 4) as calls:
+            for _ in range(2):
+                self.shell("M1", "sleep 3")  # or the connections count as single requests
+                self.switch_over()
+        self.assertEqual(calls["failed but stored"], 0, calls)
         with self.quietly("restart --all"):
             self.shell("M1", "mmm_control --strict restart --all")
 
@@ -78,6 +92,16 @@ class WholeDay:
                 done
                 mysql app -e "BEGIN; $(yes 'INSERT INTO stock (pad) SELECT pad FROM stock;' | head -n 15) COMMIT"
                 tc qdisc del dev eth0 root""")
+
+    def hold_the_log(self):
+        """Nobody else writes meanwhile: commits that wait behind such work are a true alarm."""
+        writer = self.writer()
+        server, log = self.shell(writer, "pidof -s mariadbd mysqld"), fill_a_log(self, writer)
+        with self.quietly("paging through the binary log"):
+            self.shell(writer, paging(log, 30))
+        with self.quietly("a commit of few rows that computes for long"):
+            commit_computes(self, writer, 20)
+        self.assertEqual(self.shell(writer, "pidof -s mariadbd mysqld"), server)
 
     def maintain_data(self):
         with self.quietly("dumps"):
@@ -113,8 +137,10 @@ class WholeDay:
         wait_until_ok(self, "M1")
         denials = self.lab("logs").count("Access denied")
         self.load_data()
+        self.hold_the_log()
         with self.writes(20, patience_ms=10000) as run:
             self.maintain_data()
+            self.break_the_network_shortly()
             self.move_and_restart()
             for name, commands in SET_UPS.items():
                 with self.quietly(name):
@@ -174,6 +200,7 @@ class WithAQuorumDevice(QuietDay):
 
     def test_wakes_nobody(self):
         with self.writes(20, patience_ms=10000):
+            self.break_the_network_shortly()
             self.move_and_restart()
         self.assertEqual(self.alarms, [])
 

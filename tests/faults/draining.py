@@ -112,7 +112,8 @@ def a_pool_grows_while_the_writer_is_cut_off(scene):
     assert pool["requests"] and pool["hanging"] == 0, pool
 
 
-enter_again(a_pool_grows_while_the_writer_is_cut_off, "with-a-quorum-device", __name__, moves=1, lab=PAIR_WITH_DEVICE, longest=40)
+enter_again(a_pool_grows_while_the_writer_is_cut_off, "with-a-quorum-device", __name__,
+            moves=1, lab=PAIR_WITH_DEVICE, longest=40)
 
 
 @scenario(longest=5)

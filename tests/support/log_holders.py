@@ -10,9 +10,9 @@ def fill_a_log(cluster, writer):
     """Returns the name of a binary log whose listing is larger than the buffers between server and client."""
     cluster.sql(writer, "FLUSH LOCAL BINARY LOGS; CREATE TABLE IF NOT EXISTS app.filler (t TEXT)")
     name = cluster.sql(writer, "SHOW BINARY LOGS").splitlines()[-1].split()[0]
-    cluster.run_on(writer, "sh", "-c", """yes "INSERT INTO filler VALUES (LEFT('$(printf %10000s)', 1));" | head -n 200 |
-                   mysql app --init-command='SET /*M! @unused = 0, binlog_annotate_row_events = 1 */
-                                                 /*!80000 binlog_rows_query_log_events = 1 */'""")
+    insert = "INSERT INTO filler VALUES (LEFT('$(printf %10000s)', 1));"
+    with_texts = "SET /*M! binlog_annotate_row_events = 1 */ /*!80000 binlog_rows_query_log_events = 1 */"
+    cluster.run_on(writer, "sh", "-c", f"""yes "{insert}" | head -n 200 | mysql app --init-command='{with_texts}'""")
     return name
 
 
