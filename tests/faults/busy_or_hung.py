@@ -50,9 +50,10 @@ def session_that_runs(scene, statement):
     return scene.wait_for(statement, lambda: scene.sql(scene.writer_, query))
 
 
-@scenario(moves=1, servers=BOTH, longest=35)
+@scenario(moves=1, servers=BOTH, longest=45)
 def the_writer_hangs_beside_an_old_statement(scene):
-    """That statement could be the cause, and is ended first. As that does not help, the writer is replaced."""
+    """That statement could be the cause, and is ended first. As that does not help, the writer is replaced.
+    A new transaction takes the freed connection and reaches the redo log, so the count begins again."""
     with scene.session(scene.writer_, "DO SLEEP(600)"):
         suspect = session_that_runs(scene, "DO SLEEP")
         with hanging_commits(scene):
