@@ -63,8 +63,14 @@ void check_writer_reached(Review& at, const Host& host)
 
 void check_writer_has_room(Review& at, const Host& host)
 {
-    if (host.promoted) {
-        add_trouble(at, host, Trouble::no_connections, "it has run out of connections");
+    if (!host.promoted) {
+        return;
+    }
+    const auto before = at.made.findings.size();
+    add_trouble(at, host, Trouble::no_connections, "it has run out of connections");
+    if (at.made.findings.size() > before && host.commit_wait) { // more would only wait too
+        at.made.findings.back().next =
+            "first end the wait of its commits, which hold their connections (mmm_control why)";
     }
 }
 

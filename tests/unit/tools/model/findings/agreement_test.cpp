@@ -254,6 +254,15 @@ TEST(ARefusalOfClients, IsCriticalInTheServersWordsWhileThatHostIsTheWriter)
     EXPECT_EQ(problems_after({{"slave1", refusal}}), "");
 }
 
+TEST(AFullWriter, IsNotToldToRaiseItsLimitWhileCommitsWait)
+{
+    const Doubt full{.text = "no room; raise the limit", .trouble = Trouble::no_connections};
+    EXPECT_THAT(problems_after({{"M1", full}}), testing::HasSubstr("raise the limit"));
+    ALossSituation at;
+    reports({{"waiting", "since=1;cause=lock"}})(at, "M1");
+    EXPECT_THAT(problems_after({{"M1", full}}, at), testing::HasSubstr("first end the wait"));
+}
+
 TEST(TheWritersAddress, IsCriticalIfItFailsForAllThatCanTryIt)
 {
     const Doubt silence{.text = "no route", .trouble = Trouble::unserved, .about = "M1"};
