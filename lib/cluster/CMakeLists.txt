@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Agents link this one and nothing of libxml2.
-mmm_library(mmm_cluster_tools broker_client.cpp broker_message.cpp corosync_times.cpp pacemaker_tools.cpp)
+mmm_library(mmm_cluster_tools
+    attribute_tools.cpp broker_client.cpp broker_message.cpp corosync_times.cpp epoch_tools.cpp pacemaker_tools.cpp
+    resource_tools.cpp tool_answers.cpp)
 target_link_libraries(mmm_cluster_tools PUBLIC mmm_model)
 
 mmm_library(mmm_cluster_view

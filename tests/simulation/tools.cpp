@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// run_program() of lib/base/subprocess.h: Pacemaker's tools, as lib/cluster/pacemaker_tools.cpp
+// run_program() of lib/base/subprocess.h: Pacemaker's tools, as lib/cluster/pacemaker_tools.h
 // calls them. There is no mmm_broker, which only is faster.
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
