@@ -84,7 +84,9 @@ model::ClientTry try_as_client(
         return failed_try({}, server.error(), connection->last_error_number());
     }
     model::ClientTry tried{
-        .server_id = server->text(0, "id"), .server_name = server->text(0, "name")};
+        .server_id = server->text(0, "id"),
+        .server_name = server->text(0, "name"),
+        .is_encrypted = connection->is_encrypted()};
     // The agent's account may write all the same.
     if (work.begins_write && server->text(0, "is_open") != "1") {
         return failed_try(tried, {Errc::query_failed, "the server has read_only=ON"}, 0);

@@ -110,6 +110,13 @@ private:
         return db::try_as_client(endpoint, account, work, settings_.login_timeout());
     }
 
+    /// A server that demands TLS logs a refusal for each address that finds that out.
+    [[nodiscard]] db::Endpoint floating(const std::string& address) const
+    {
+        const auto endpoint = mysql::endpoint_at(settings_, address);
+        return needs_tls_ ? mysql::encrypted_if_offered(endpoint) : endpoint;
+    }
+
     void try_all()
     {
         earlier_ = std::exchange(histories_, {});
@@ -166,13 +173,13 @@ private:
             }
             return;
         }
+        needs_tls_ = at_host.is_encrypted;
         auto way = own->address;
         for (const auto& address : links_.addresses(true)) {
             if (!is_on_this_host(address) &&
                 note(address, TryTarget::writers_address, writer_, [&] {
                     return model::judge_try(
-                        try_login(mysql::endpoint_at(settings_, address), accounts.agent, {}),
-                        at_host.server_id);
+                        try_login(floating(address), accounts.agent, {}), at_host.server_id);
                 })) {
                 way = address;
             }
@@ -232,8 +239,7 @@ private:
             const auto& address = addresses[i];
             if (i == reader_turn_ % addresses.size() || earlier_[address].is_failing()) {
                 note(address, TryTarget::readers_address, address, [&] {
-                    return model::judge_try(
-                        try_login(mysql::endpoint_at(settings_, address), agent, {}), {});
+                    return model::judge_try(try_login(floating(address), agent, {}), {});
                 });
             }
         }
@@ -293,6 +299,7 @@ private:
     std::vector<model::Doubt> tried_;
     std::vector<model::Doubt> ways_in_;
     std::vector<model::Doubt> last_ways_in_;
+    bool needs_tls_ = false; ///< at the writer's own address
     std::size_t reader_turn_ = 0;
     Deadline next_tries_ = Deadline::after(between_tries);
     Deadline next_accounts_ = Deadline::after({});

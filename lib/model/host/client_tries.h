@@ -28,6 +28,7 @@ struct ClientTry {
     /// Who has answered; empty if the login has failed.
     std::string server_id = {};
     std::string server_name = {};
+    bool is_encrypted = false;
 };
 
 struct JudgedTry {
