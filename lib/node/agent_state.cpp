@@ -101,6 +101,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field("commits.listed_at_ms", state.commits.listed_at_ms);
     table.field("commits.wait", state.commits.wait);
     table.field("commits.stalled_since_ms", state.commits.stalled_since_ms);
+    table.field_if_set("commits.was_large", state.commits.was_large);
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
     table.field("alone.obstacle", state.alone.obstacle);
     table.field("alone.settled_commits", state.alone.settled_commits);

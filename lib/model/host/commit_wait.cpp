@@ -198,7 +198,13 @@ CommitWatch watch_commits(CommitWatch before, const CommitLook& look)
             .unchanged_since_ms = look.uptime_ms,
             .listed_at_ms = before.listed_at_ms};
     }
-    before.wait = find_commit_wait(before, look);
+    auto seen = look;
+    if (seen.stalled) {
+        before.was_large =
+            seen.stalled->sessions > 0 && (before.was_large || seen.stalled->has_large_commit);
+        seen.stalled->has_large_commit |= before.was_large;
+    }
+    before.wait = find_commit_wait(before, seen);
     if (look.stalled) {
         const auto began_ms = before.stalled_since_ms != 0
                                   ? before.stalled_since_ms

@@ -65,6 +65,8 @@ struct CommitWatch {
     std::optional<CommitWait> wait = std::nullopt;
     /// Since when every session list has shown stalled writes; 0 if the last list showed none.
     std::int64_t stalled_since_ms = 0;
+    /// One of those lists has shown a large commit. Another may fall into one of its pauses.
+    bool was_large = false;
 
     /// For how long no replica has acknowledged a commit that waits; 0 when none waits.
     [[nodiscard]] std::int64_t

@@ -92,6 +92,16 @@ TEST_F(AWatchOfCommits, GivesALargeOneTimeUntilOthersHaveQueuedForLong)
     EXPECT_EQ(look_at(40), (CommitWait{5010, Cause::large_commit}));
 }
 
+TEST_F(AWatchOfCommits, RaisesNoAlarmInAPauseOfACommitThatComputes)
+{
+    stalled_ = {.sessions = 1, .has_large_commit = true};
+    for (std::int64_t second = 10; second < 60; second += 2) {
+        EXPECT_EQ(look_at(second), std::nullopt) << second;
+        stalled_.has_large_commit = second < 20;
+    }
+    EXPECT_NE(look_at(80), std::nullopt);
+}
+
 TEST_F(AWatchOfCommits, NamesTheSessionThatMayHoldThemUp)
 {
     stalled_ = {.sessions = 1, .others = {{42, "dba@desk", std::chrono::seconds(60)}}};
