@@ -70,6 +70,7 @@ PacemakerTools::read_epoch(std::string_view resource, Deadline deadline) const
     return model::RecordEpoch{*number, property_in(*xml, "mmm-epoch"), property_in(*xml, term)};
 }
 
+// NOLINTNEXTLINE(readability-function-size): all its parameters go into one change of the CIB
 bool PacemakerTools::set_with_epoch(
     std::string_view name,
     std::string_view value,
