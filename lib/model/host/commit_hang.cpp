@@ -54,6 +54,10 @@ void CommitHang::note_wait(const CommitSigns& signs)
     using Cause = CommitWait::Cause;
     auto stalled = signs.stalled;
     stalled.has_large_commit = stalled.has_large_commit || has_computed_;
+    // The first samples may have fallen into the commit's pauses.
+    if (wait_ && wait_->cause == Cause::unknown && stalled.has_large_commit) {
+        wait_.reset();
+    }
     if (!wait_ && waited_ >= tolerated_wait(stalled)) {
         const auto cause = stalled.has_large_commit ? Cause::large_commit : Cause::unknown;
         wait_ = commit_wait_of(

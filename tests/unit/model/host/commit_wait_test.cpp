@@ -183,6 +183,15 @@ TEST_F(AWaitingCommit, DoesNotHangWhileAnythingExplainsItsWait)
     }
 }
 
+TEST_F(AWaitingCommit, IsNoAlarmAnyMoreOnceItIsSeenToCompute)
+{
+    signs_.stalled.sessions = 1;
+    wait_for(6);
+    EXPECT_TRUE(hang_.wait());
+    wait_for(2, [](CommitSigns& signs) { signs.commit_computes = true; });
+    EXPECT_FALSE(hang_.wait());
+}
+
 TEST_F(AWaitingCommit, GoesOnWhenTheLikeliestSessionIsEnded)
 {
     runs(5, 3000);
