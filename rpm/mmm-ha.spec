@@ -12,7 +12,7 @@
 %bcond_without check
 
 Name:           mmm-ha
-Version:        0.5.0
+Version:        0.6.0
 Release:        1%{?dist}
 Summary:        MySQL and MariaDB master-master high availability - all parts
 License:        GPL-2.0-or-later
@@ -307,6 +307,9 @@ fi
 %{_unitdir}/mmm-health.service
 
 %changelog
+* Mon Jan 04 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.6.0-1
+- CHANGELOG.md says what is new, and what to do after the upgrade.
+
 * Sat Jan 02 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.5.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
