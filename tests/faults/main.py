@@ -14,7 +14,7 @@ from faults import ledger, record, server_table, turns
 from faults.catalogue import CATALOGUE
 from faults.everyday.versions import LATER_SERIES
 from faults.plan import SEED, Plan, fixed_plan, ledger_name, servers_of, stage_state
-from faults.random_mix import RANDOM
+from faults.random_mix import RANDOM, RANDOM_AT_FULL_LOAD
 from faults.scenario import MARIADB
 from mmmlab import servers as kinds
 from runner.results import FAILED, NOT_RUN, SKIPPED, Journal, Result, summary
@@ -36,12 +36,13 @@ def jobs_of(options):
 
 def plan(options, entries, state, why_unavailable):
     """The jobs in their order, and (name of a scenario, server, reason) of those whose server cannot be had."""
-    jobs = [(RANDOM, server, options.seed) for server in options.servers or [MARIADB]] if options.random else jobs_of(options)
+    mix = RANDOM_AT_FULL_LOAD if options.full_load else RANDOM
+    jobs = [(mix, server, options.seed) for server in options.servers or [MARIADB]] if options.random else jobs_of(options)
     reasons = {server: why_unavailable(server) for server in {server for _, server, _ in jobs}}
     skipped = list(dict.fromkeys((scenario.name, server, reasons[server]) for scenario, server, _ in jobs if reasons[server]))
     jobs = [job for job in jobs if not reasons[job[1]]]
     if options.random:
-        return ((RANDOM, server, seed + n) for n, (_, server, seed) in enumerate(itertools.cycle(jobs))), skipped
+        return ((mix, server, seed + n) for n, (_, server, seed) in enumerate(itertools.cycle(jobs))), skipped
     if options.seconds is not None:
         jobs = turns.longest_waiting_first(jobs, entries, state, ledger_name)
     return jobs, skipped
@@ -75,9 +76,12 @@ def parse(argv):
     parser.add_argument("--seed", type=int, default=None, metavar="N", help=f"of what is left to chance ({SEED}; with --random a new one)")
     parser.add_argument("--repeat", type=int, default=1, metavar="N", help="run each scenario N times, with seeds from N on")
     parser.add_argument("--random", action="store_true", help="mixes of faults instead of the catalogue, one seed each")
+    parser.add_argument("--full-load", action="store_true",
+                        help="the same while 64 clients write as fast as they can; best with --labs 1")
     parser.add_argument("--for", type=float, dest="seconds", metavar="S",
                         help="run first what has waited longest, and begin no run after so many seconds")
-    parser.add_argument("--labs", type=int, default=LANES, choices=(1, 2, 3, 4), help="clusters at once (2)")
+    parser.add_argument("--labs", type=int, default=LANES, choices=range(1, 17), metavar="N",
+                        help="clusters at once (2)")
     parser.add_argument("--rate", type=int, default=RATE, metavar="N",
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
     parser.add_argument("--cancel-after", type=int, default=0, metavar="MS",
@@ -92,6 +96,7 @@ def parse(argv):
     if options.ledger and not os.path.isdir(os.path.dirname(os.path.abspath(options.ledger))):
         parser.error(f"there is no folder for {options.ledger}")
     options.ledger = options.ledger or (ledger.PATH if options.record else ledger.TRIALS)
+    options.random = options.random or options.full_load
     if options.random and options.seconds is None:
         options.seconds = 600
     if options.seed is None:

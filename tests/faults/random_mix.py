@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Mixes of faults, all from one seed: which, where, when, how many at once, and how long."""
 import contextlib
+import dataclasses
 import time
 
 from faults.process import PACEMAKER, SERVERS
@@ -164,3 +165,4 @@ def restore(scene, node):
 
 
 RANDOM = Scenario("random-mix", mix, "random", ANY, (MARIADB,), LOSSLESS, 600.0, False, True, False, False, fails_promotions=True)
+RANDOM_AT_FULL_LOAD = dataclasses.replace(RANDOM, name="random-mix-at-full-load", at_full_load=True)

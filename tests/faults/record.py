@@ -8,6 +8,7 @@ from support.lab_cluster import REPOSITORY
 from faults.ledger import grouped, total
 
 MIX = "random-mix"
+MIXES = (MIX, "random-mix-at-full-load")
 RELIABILITY = os.path.join(REPOSITORY, "docs", "reliability.md")
 RESULTS = os.path.join(REPOSITORY, "tests", "faults", "results.md")
 README = os.path.join(REPOSITORY, "README.md")
@@ -32,7 +33,8 @@ def overview(entries, catalogue):
     def line(server, names):
         ran = [known[name, server] for name in names if (name, server) in known]
         failed = sum(1 for entry in ran if entry.failed)
-        mixed = known.get((MIX, server))
+        mixes = [known[name, server] for name in MIXES if (name, server) in known]
+        mixed = total(mixes) if mixes else None
         return row(server, len(names), len(ran) - failed, failed, len(names) - len(ran),
                    *((mixed.runs, mixed.failed) if mixed else (0, "-")))
     return table(OVERVIEW, [line(server, names) for server, names in sorted(catalogue.items()) if len(names) > MOST_FOR_A_LINE])

@@ -96,7 +96,7 @@ class Lane:
         scene.around_fault = promise.around
         before = evidence.state_of(scene)
         try:
-            scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms)
+            scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms, scenario.at_full_load)
             truth.start()
             with run.phase("fault"):
                 scenario.act(scene)

@@ -34,6 +34,7 @@ class Scenario:
     keeps_all: bool = False     # no write may be lost, even with durability=available
     cancel_ms: int = 0          # the client is an application that cancels after so long (`lab write --cancel-after`)
     fails_promotions: bool = False  # it breaks a host while that is promoted, which may leave a gap in the moves' numbers
+    at_full_load: bool = False  # many clients write as fast as they can, whatever the run's rate is
 
     @property
     def about(self):

@@ -18,6 +18,7 @@ from faults.watched import Watch
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
 STEP = 0.1
+FULL_LOAD = {"workers": 64, "rate": 100000, "patience_ms": 3000}  # a rate that nobody reaches
 STATUS_SECONDS = 30  # status gives the cluster 10 s, and the servers and the scheduler 10 s more
 CRASHES = {str(128 + each): each.name for each in (signal.SIGILL, signal.SIGABRT, signal.SIGBUS, signal.SIGFPE, signal.SIGSEGV)}
 
@@ -42,15 +43,15 @@ class Scene(LabCluster):
         self._first_boots = {}
         self.around_fault = lambda node, word: contextlib.nullcontext()
 
-    def begin(self, rate=RATE, cancel_ms=0):
+    def begin(self, rate=RATE, cancel_ms=0, at_full_load=False):
         self.writer_, self.other = self.masters()
         self._first_boots = {node: self.boot_of(node) for node in self.nodes}
         self.watch = Watch(f"{self.folder}/watch.jsonl", self.environment())
-        self._rate, self._cancel_ms = rate, cancel_ms
+        self._client = {"cancel_ms": cancel_ms, **(FULL_LOAD if at_full_load else {"rate": rate})}
         self.start_client()
 
     def start_client(self):
-        self.run = Writes(self.folder, self._rate, self.lab_name, cancel_ms=self._cancel_ms)
+        self.run = Writes(self.folder, name=self.lab_name, **self._client)
         self.wait_for("a first acknowledged write", self.run.acknowledged)
 
     def stop(self):

@@ -8,11 +8,11 @@ import pytest
 from faults import ledger
 from faults.catalogue import CATALOGUE
 from faults.plan import Plan, fixed_plan, ledger_name, stage_state
-from faults.random_mix import RANDOM
+from faults.random_mix import RANDOM, RANDOM_AT_FULL_LOAD
 from faults.runs import Lane
 from mmmlab import servers
 
-SCENARIOS = {scenario.name: scenario for scenario in (*CATALOGUE, RANDOM)}
+SCENARIOS = {scenario.name: scenario for scenario in (*CATALOGUE, RANDOM, RANDOM_AT_FULL_LOAD)}
 
 
 def pytest_generate_tests(metafunc):

@@ -121,6 +121,10 @@ class ASession(unittest.TestCase):
         self.assertEqual(skipped, [(record.MIX, MYSQL, "no micromamba")])
         self.assertEqual(list(self.plan("--random", "--server", MYSQL)[0]), [])
 
+    def test_mixes_faults_at_full_load_under_a_name_of_their_own(self):
+        scenario = next(self.plan("--full-load")[0])[0]
+        self.assertEqual((scenario.name, scenario.at_full_load), (record.MIXES[1], True))
+
     def test_without_time_begins_no_run(self):
         self.assertEqual(main.run([job("a")], main.parse(["--for", "0"]), "now"), [])
 

@@ -36,11 +36,12 @@ def lab(*arguments, within=180, name=None):
 class Writes:
     """A run of `lab write`. Its log is read while it grows."""
 
-    def __init__(self, folder, rate=RATE, name=None, patience_ms=250, to=None, cancel_ms=0):
+    def __init__(self, folder, rate=RATE, name=None, patience_ms=250, to=None, cancel_ms=0, workers=4):
         self.log = tempfile.mktemp(prefix="writes-", suffix=".log", dir=folder)
         self.is_stopped = False
         self._process = subprocess.Popen([PROGRAM, "write", "--rate", str(rate), "--log", self.log,
-                                          "--timeout", str(patience_ms), *(["--to", to] if to else []),
+                                          "--workers", str(workers), "--timeout", str(patience_ms),
+                                          *(["--to", to] if to else []),
                                           *(["--cancel-after", str(cancel_ms)] if cancel_ms else [])],
                                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, env=environment(name))
 
