@@ -127,6 +127,28 @@ likely_holder(const model::LockWait& wait, const Rows& sessions, const Rows& tra
     return {};
 }
 
+std::vector<std::string> threads_that_commit(Connection& connection, const Rows& sessions)
+{
+    const bool is_mariadb = model::is_mariadb(connection.server_version());
+    const auto all = connection.query(
+        is_mariadb ? "SELECT ID AS session, TID AS thread FROM information_schema.PROCESSLIST"
+                   : "SELECT PROCESSLIST_ID AS session, THREAD_OS_ID AS thread"
+                     " FROM performance_schema.threads");
+    std::map<std::string, std::string> thread_of;
+    for (std::size_t row = 0; all && row < all->size(); ++row) {
+        thread_of.emplace(all->text(row, "session"), all->text(row, "thread"));
+    }
+    std::vector<std::string> threads;
+    for (std::size_t row = 0; row < sessions.size(); ++row) {
+        const auto found = thread_of.find(sessions.text(row, "Id"));
+        if (found != thread_of.end() && is_client_session(sessions, row) &&
+            is_committing(sessions, row)) {
+            threads.push_back(found->second);
+        }
+    }
+    return threads;
+}
+
 } // namespace
 
 model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, std::uint64_t own)
@@ -208,13 +230,22 @@ Result<bool> has_large_commit(Connection& connection, const Rows& sessions)
     return false;
 }
 
+model::StalledWrites stalled_writes_with_threads(Connection& connection, const Rows& sessions)
+{
+    auto stalled = stalled_writes_in(sessions, connection.id());
+    if (stalled.longest.count() > 0 && !stalled.wait_for_lock && !stalled.wait_for_replica) {
+        stalled.threads = threads_that_commit(connection, sessions);
+    }
+    return stalled;
+}
+
 Result<model::StalledWrites> read_stalled_writes(Connection& connection)
 {
     auto sessions = list_processes(connection);
     if (!sessions) {
         return std::move(sessions).error().during("checking whether writes are blocked");
     }
-    auto stalled = stalled_writes_in(*sessions, connection.id());
+    auto stalled = stalled_writes_with_threads(connection, *sessions);
     stalled.has_large_commit = stalled.sessions > 0 && !stalled.wait_for_lock &&
                                has_large_commit(connection, *sessions).value_or(false);
     return stalled;

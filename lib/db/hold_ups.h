@@ -24,6 +24,10 @@ Result<model::StalledWrites> read_stalled_writes(Connection& connection);
 /// `sessions` is SHOW PROCESSLIST, as run by the session `own`. Pure.
 model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own);
 
+/// The same for the sessions that this connection has listed, with the threads of those that commit
+/// if no lock or replica explains their wait.
+model::StalledWrites stalled_writes_with_threads(Connection& connection, const Rows& sessions);
+
 /// True if one of these sessions commits a transaction of thousands of rows.
 Result<bool> has_large_commit(Connection& connection, const Rows& sessions);
 

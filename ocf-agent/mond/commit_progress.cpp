@@ -133,7 +133,7 @@ Result<model::CommitSigns> CommitProgress::look(db::Connection& connection)
             mysql::has_computing_commit(settings_, [&]() -> Result<model::StalledWrites> {
                 const auto again = db::list_processes(connection);
                 RETURN_IF_ERROR(again);
-                return db::stalled_writes_in(*again, connection.id());
+                return db::stalled_writes_with_threads(connection, *again);
             });
         const mysql::ThreadMeter threads(server_);
         signs.computing_threads = threads_ ? threads.computing_since(*threads_) : 0;

@@ -120,6 +120,8 @@ struct StalledWrites {
     bool has_large_commit = false; ///< of thousands of rows, or one that computes for long
     /// What else runs. The server does not show who holds its inner locks, so any of these may.
     std::vector<RunningStatement> others = {};
+    /// The kernel's threads of the sessions that commit; empty if the server does not tell them.
+    std::vector<std::string> threads = {};
 
     bool operator==(const StalledWrites&) const = default;
 };

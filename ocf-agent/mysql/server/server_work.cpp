@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
 #include "lib/model/host/commit_wait.h"
@@ -17,6 +18,7 @@
 #include <ctime>
 #include <filesystem>
 #include <mutex>
+#include <vector>
 
 namespace mmm::mysql {
 
@@ -34,6 +36,20 @@ std::chrono::nanoseconds processor_time(pid_t process)
         return {};
     }
     return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
+
+/// The processor time of each of these threads, as far as the kernel tells it.
+std::map<std::string, std::chrono::nanoseconds>
+processor_times(pid_t process, const std::vector<std::string>& threads)
+{
+    std::map<std::string, std::chrono::nanoseconds> used;
+    for (const auto& thread : threads) {
+        const auto times = read_whole_file(cat("/proc/", process, "/task/", thread, "/schedstat"));
+        if (const auto time = parse_number<std::int64_t>(times.substr(0, times.find(' ')))) {
+            used.emplace(thread, *time);
+        }
+    }
+    return used;
 }
 
 /// Writing a core dump, or freeing a large buffer pool, is work too.
@@ -125,13 +141,25 @@ bool has_computing_commit(
     constexpr int most_samples = 3;
     constexpr std::chrono::milliseconds thread_sample{100};
     const auto process = find_server(settings);
+    std::vector<std::string> committing;
     for (int samples = 0; process && samples < most_samples; ++samples) {
+        const auto began = std::chrono::milliseconds(uptime_ms());
+        const auto used_before = processor_times(*process, committing);
         const ThreadMeter before(*process);
         pause_for(thread_sample);
         // Between the two looks, so that it has every statement that can account for a thread.
         const auto stalled = read_sessions();
         if (!stalled || stalled->sessions == 0) {
             return false;
+        }
+        committing = stalled->threads;
+        const auto passed = std::chrono::milliseconds(uptime_ms()) - began;
+        // A commit that computes can still sleep hundreds of times a second.
+        for (const auto& [thread, used] : processor_times(*process, committing)) {
+            if (used_before.contains(thread) &&
+                (used - used_before.at(thread)) * least_share_of_processor > passed) {
+                return true;
+            }
         }
         const auto threads = ThreadMeter(*process).computing_since(before);
         if (model::is_commit_computing(*stalled, threads, thread_sample)) {
