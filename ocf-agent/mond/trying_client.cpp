@@ -49,16 +49,6 @@ std::string stamp_of(const std::string& file)
     return version ? cat(version->inode, "-", version->written_ns) : "";
 }
 
-/// A connection to an address of this host would also come from it, which no account allows.
-bool is_on_this_host(const std::string& address)
-{
-    auto netlink = net::Netlink::open();
-    const auto own = netlink ? netlink->addresses() : netlink.error();
-    const auto parsed = net::parse_ip_address(address);
-    return !own || !parsed ||
-           std::ranges::count(*own, *parsed, &net::InterfaceAddress::address) > 0;
-}
-
 class ClientTries {
 public:
     ClientTries(const mysql::Settings& settings, std::string node)
@@ -115,6 +105,29 @@ private:
     {
         const auto endpoint = mysql::endpoint_at(settings_, address);
         return needs_tls_ ? mysql::encrypted_if_offered(endpoint) : endpoint;
+    }
+
+    /// A connection to an address of this host would also come from it, which no account allows.
+    std::vector<std::string> on_other_hosts(std::vector<std::string> addresses)
+    {
+        auto netlink = net::Netlink::open();
+        const auto own = netlink ? netlink->addresses() : netlink.error();
+        if (!own) {
+            const model::Doubt doubt{
+                cat("not checked: whether clients reach the addresses (",
+                    own.error().message,
+                    "); see whether \"ip address\" works on this host")};
+            if (!addresses.empty() && std::ranges::count(tried_, doubt) == 0) {
+                tried_.push_back(doubt);
+            }
+            return {};
+        }
+        std::erase_if(addresses, [&](const std::string& address) {
+            const auto parsed = net::parse_ip_address(address);
+            return !parsed ||
+                   std::ranges::count(*own, *parsed, &net::InterfaceAddress::address) > 0;
+        });
+        return addresses;
     }
 
     void try_all()
@@ -175,9 +188,8 @@ private:
         }
         needs_tls_ = at_host.is_encrypted;
         auto way = own->address;
-        for (const auto& address : links_.addresses(true)) {
-            if (!is_on_this_host(address) &&
-                note(address, TryTarget::writers_address, writer_, [&] {
+        for (const auto& address : on_other_hosts(links_.addresses(true))) {
+            if (note(address, TryTarget::writers_address, writer_, [&] {
                     return model::judge_try(
                         try_login(floating(address), accounts.agent, {}), at_host.server_id);
                 })) {
@@ -232,8 +244,7 @@ private:
     /// One address in each round, and those that have failed.
     void try_readers(const db::Account& agent)
     {
-        auto addresses = links_.addresses(false);
-        std::erase_if(addresses, is_on_this_host);
+        const auto addresses = on_other_hosts(links_.addresses(false));
         ++reader_turn_;
         for (std::size_t i = 0; i < addresses.size(); ++i) {
             const auto& address = addresses[i];
