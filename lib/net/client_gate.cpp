@@ -30,6 +30,7 @@ namespace {
 
 constexpr std::chrono::milliseconds gate_look_interval{3};
 constexpr std::chrono::seconds keepers_answer_time{2};
+/// Clients wait no longer than this for an address that does not leave after the demotion.
 constexpr std::chrono::seconds longest_move{10};
 /// The generated haproxy.cfg needs 0.3 s, and TCP repeats a connection attempt after a second.
 constexpr std::chrono::milliseconds until_balancers_know{700};

@@ -24,6 +24,7 @@ namespace {
 
 using std::chrono::seconds;
 
+/// The forwarding ends after this time if no other host announces the address.
 constexpr seconds patience{10};
 /// Neighbours learn the new MAC from its first announcement, or from one of the next.
 constexpr seconds until_all_know{2};

@@ -22,6 +22,7 @@ constexpr std::string_view file_name = "cib.xml";
 
 /// pcs and crmsh make several changes of one command.
 constexpr std::chrono::milliseconds configuration_watch_pause{50};
+/// Where cib.xml cannot be watched, set_online and set_offline take effect within this time.
 constexpr std::chrono::milliseconds blind_interval{10000};
 
 } // namespace

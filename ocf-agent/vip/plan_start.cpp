@@ -53,6 +53,7 @@ std::uint32_t flags_for(const net::IpAddress& address, const Settings& settings)
 {
     std::uint32_t flags = IFA_F_PERMANENT;
     if (address.family == net::Family::ipv6) {
+        // The agent probes by itself: the kernel's detection is slow, and lacks IPv4.
         flags |= IFA_F_NODAD;
     }
     if (settings.noprefixroute) {

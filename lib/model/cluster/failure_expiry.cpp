@@ -42,6 +42,7 @@ std::optional<std::int64_t> parse_interval(std::string_view text)
 std::vector<std::string> FailureExpiry::overdue_hosts(
     const ClusterStatus& status, const MmmView& roles, std::int64_t uptime_ms)
 {
+    // With equal clocks Pacemaker ends the failure by itself, and gets this time to do so.
     constexpr std::int64_t pacemakers_turn_seconds = 10;
     auto before = std::exchange(first_seen_ms_, {});
     const auto timeout =

@@ -68,6 +68,7 @@ void CommitHang::note_wait(const CommitSigns& signs)
 /// The likeliest goes alone, so that a long report or ALTER TABLE beside it is spared.
 std::vector<RunningStatement> CommitHang::next_to_end(const StalledWrites& stalled)
 {
+    // An ended session gets this time to release its locks, before the other suspects are ended.
     constexpr std::chrono::seconds time_to_let_go{2};
     auto suspects = suspects_of_stall(stalled, waited_);
     std::erase_if(suspects, [this](const RunningStatement& one) {

@@ -10,7 +10,9 @@ namespace mmm::model {
 
 namespace {
 
+/// A replica whose server answers, but which is not connected, may be about to connect.
 constexpr std::chrono::milliseconds time_to_connect{2000};
+/// A connected replica that acknowledges nothing may be receiving a large transaction.
 constexpr std::chrono::milliseconds time_for_large_transaction{10000};
 
 bool acknowledges_to(const HostFacts& member, const HostFacts& writer)

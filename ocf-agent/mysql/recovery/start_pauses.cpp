@@ -31,6 +31,7 @@ namespace mmm::mysql {
 namespace {
 
 constexpr std::chrono::seconds between_looks_for_repair{3};
+/// While clients cannot write, a pause ends after this time: this host may be their only writer.
 constexpr std::chrono::seconds pause_while_needed{10};
 
 std::string pause_lock(const Settings& settings)

@@ -56,6 +56,7 @@ Handover::Handover(const ocf::Call& call, const Settings& settings, db::Server& 
 
 void Handover::let_catch_up(const std::string& host)
 {
+    // Pacemaker lets no agent refuse a demotion, so the rest of its time is for the closing.
     const auto until = call_.deadline.within(call_.environment.timeout * 2 / 3);
     const auto candidate = connect_host(settings_, host, until.within(settings_.login_timeout()));
     CatchUpWatch watch;

@@ -21,6 +21,7 @@ namespace mmm::mysql {
 
 namespace {
 
+/// A change of admin_epoch alone raises no notice, so the writer also reads its record this often.
 constexpr std::int64_t term_check_interval_ms = 30000;
 
 /// The writer's term, from whichever place still has it.
