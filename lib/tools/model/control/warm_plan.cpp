@@ -8,6 +8,7 @@ namespace mmm::model {
 
 namespace {
 
+/// A writer with fewer pages in its pool is moved at once, without warming.
 constexpr std::uint64_t fewest_pages_to_warm = 2048; // 32 MiB
 
 /// The gaps in the runs are read for nothing, and must not multiply the wait beyond this.
