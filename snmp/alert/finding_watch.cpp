@@ -17,6 +17,7 @@ namespace mmm::monitoring {
 
 namespace {
 
+/// A change is told when two looks in a row agree, so a switchover's moment raises no alarm.
 constexpr std::chrono::seconds between_looks{5};
 
 volatile std::sig_atomic_t is_watch_ending = 0;
