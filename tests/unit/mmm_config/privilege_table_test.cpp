@@ -31,8 +31,11 @@ std::string documented(const std::string& file, const std::string& command)
 TEST(TheDocuments, HaveTheTablesOfTheProgram)
 {
     EXPECT_EQ(documented("/privileges.md", "mmm_config grants --table"), privilege_tables());
+    // The manual leaves the last table, of the harmless variables, to the command.
+    const auto variables = model::variable_table_text();
     EXPECT_EQ(
-        documented("/server-variables.md", "mmm_config variables"), model::variable_table_text());
+        documented("/server-variables.md", "mmm_config variables"),
+        variables.substr(0, variables.find("\n## Harmless")));
 }
 
 TEST(TheDirectivesOfMmm, AreListedWithWhatReplacesThem)
