@@ -12,6 +12,8 @@ namespace {
 
 using std::chrono::milliseconds;
 
+/// A cut-off writer begins to stop its writes this long before its lease runs out, so that the
+/// server is read-only or killed by then.
 constexpr milliseconds longest_closing{3000};
 
 /// Corosync's token and consensus time-outs run on either side of a cut, from not quite the same
