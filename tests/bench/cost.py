@@ -16,6 +16,7 @@ import size
 SECONDS = 3
 PLAIN = "plain replication"
 SETTINGS = (("sync_relay_log", 1), ("sync_binlog", 0), ("innodb_flush_log_at_trx_commit", 2))
+WIDEST_INTERVAL = 2  # its upper end as a multiple of its lower end
 FOR_EVER_MS = "4294967295"
 BATCH = """
 import os, pymysql, sys, time
@@ -99,13 +100,15 @@ class Profiles:
 
 
 def share(rates, plain):
-    """The geometric mean of each turn's ratio, with its 95 % confidence interval."""
+    """The geometric mean of each turn's ratio, with its 95 % confidence interval; a dash if that says nothing."""
     logs = [math.log(rate / base) for rate, base in zip(rates, plain)]
     mean, freedom = statistics.fmean(logs), len(logs) - 1
     if freedom < 2:
         return f"{math.exp(mean):.0%}"
     students_t = 1.96 + 2.37 / freedom + 2.82 / freedom**2 + 3.4 / freedom**3  # within 1 %
     margin = students_t * statistics.stdev(logs) / math.sqrt(len(logs))
+    if math.exp(2 * margin) > WIDEST_INTERVAL:
+        return "-"
     return f"{math.exp(mean):.0%} ({100 * math.exp(mean - margin):.0f}..{100 * math.exp(mean + margin):.0f})"
 
 
@@ -118,11 +121,6 @@ def rows_of(site, turns, with_settings):
     columns = {name: list(zip(*each)) for name, each in results.items()}
     return [[name, f"{statistics.median(rates):.0f}", "" if name == PLAIN else share(rates, columns[PLAIN][0]),
              f"{statistics.median(slow):.0f}", f"{statistics.median(batch):.0f}"] for name, (rates, slow, batch) in columns.items()]
-
-
-def share_of_lossless(table):
-    """Of the transactions a second of plain replication, as text."""
-    return next(row[2] for row in table[1] if row[0] == "lossless")
 
 
 def measure(server, turns):

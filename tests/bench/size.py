@@ -192,6 +192,6 @@ def measure_hosts(server, times):
                 cells = row(site, str(hosts), contextlib.nullcontext, times, controls)
                 rows.append(cells[:3])
             except LabError as failure:
-                print(failure, file=sys.stderr)
-                rows.append([f"{hosts}: more than this machine carries", "", ""])
+                print(f"{hosts} hosts are more than this machine carries: {failure}", file=sys.stderr)
+                break
     return ["hosts", *HEAD[:2]], rows[1:]

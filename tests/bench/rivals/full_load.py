@@ -6,7 +6,6 @@ import dataclasses
 import os
 import re
 import shutil
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -97,10 +96,3 @@ def table(results):
              "lost rows"],
             [[each.title, report.cell(each.at_rest, report.seconds), report.cell(each.loaded, report.seconds),
               report.cell(each.rates, "{:.0f}".format), report.lost_rows(each.lost)] for each in results])
-
-
-def headline(results):
-    """For README: the medians."""
-    return (["seconds without writes", "host lost at full load", "commits a second"],
-            [[each.title, report.seconds(statistics.median(each.loaded)), f"{statistics.median(each.rates):.0f}"]
-             for each in results])

@@ -90,18 +90,6 @@ def table(results):
               cell(each.rates, "{:.0f}".format) if each.rates else ""] for each in results])
 
 
-def headline(results):
-    """For README: the medians of mmm-ha and of its quickest rivals."""
-    def rounded(value):
-        return f"{value:.1f}" if 0.1 <= value < 10 else seconds(value)
-
-    return (["seconds without writes", *EVENTS, FAILED],
-            [[each.title, *(rounded(statistics.median(each.gaps[event])) for event in EVENTS),
-              f"{statistics.median(each.failed):.0f}"]
-             for each in results
-             if each.title in (MmmHa.name, f"{Galera.name}, tuned", f"{GroupReplication.name}, tuned")])
-
-
 def plot(results):
     """SVG: a column of bars for each event, all on one scale."""
     left, column, line, pixels_a_second = 200, 150, 24, 2.2
