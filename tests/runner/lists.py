@@ -98,7 +98,7 @@ SANITIZE = (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER)
 
 UNIT_OF_ONE_BUILD = dataclasses.replace(UNIT, builds=ONE_BUILD)
 WITHOUT_SERVERS = (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION)
-SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS))
+SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS), extra_lanes=1)
 
 
 def in_full(step):
@@ -110,8 +110,8 @@ LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
     # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
     "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
-           in_full(NEW_FILES), COMPONENT,
-           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests), extra_lanes=1))),
+           in_full(dataclasses.replace(NEW_FILES, in_background=True)), COMPONENT,
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.
     "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS,

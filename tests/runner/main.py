@@ -1,8 +1,11 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Runs the steps of a list one after the other, and counts. tests/run calls it, and describes the options."""
+"""Runs the steps of a list in their order, and counts. tests/run calls it, and describes the options."""
 import argparse
+import contextlib
+import dataclasses
 import math
+import multiprocessing
 import os
 import re
 import sys
@@ -62,15 +65,40 @@ def record_of(options):
     return record
 
 
+def run_one(step, scope, record):
+    journal = record.journal(step)
+    step.run(scope, journal)
+    if not any(result.outcome == NOT_RUN for result in journal.read()):
+        record.finish(step)
+
+
+def run_nicely(step, scope, record):
+    """Whatever breaks this process off, its step stays unfinished, and so the run is not green."""
+    os.nice(19)
+    with contextlib.suppress(KeyboardInterrupt):
+        run_one(step, dataclasses.replace(scope, builds=False), record)
+
+
 def run(steps, scope, record):
-    for step in steps:
-        if record.is_finished(step) or time.time() >= scope.deadline:
-            continue
-        say(f"== {step.name}")
-        journal = record.journal(step)
-        step.run(scope, journal)
-        if not any(result.outcome == NOT_RUN for result in journal.read()):
-            record.finish(step)
+    background = []
+    try:
+        for step in steps:
+            if record.is_finished(step) or time.time() >= scope.deadline:
+                continue
+            say(f"== {step.name}" + (", in the background" if step.in_background else ""))
+            if step.in_background:
+                step.build(scope, record.journal(step))  # two builds must not meet in one folder
+                process = multiprocessing.get_context("fork").Process(target=run_nicely, args=(step, scope, record))
+                process.start()
+                background.append(process)
+            else:
+                run_one(step, scope, record)
+        for process in background:
+            process.join()
+    finally:
+        for process in background:
+            process.terminate()
+            process.join()
 
 
 def conclude(steps, record):

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The steps that a list consists of: each builds what it needs, and calls ctest or pytest once."""
+import contextlib
 import dataclasses
 import glob
 import math
@@ -48,11 +49,18 @@ def interrupt_on_signals():
     handle_all(interrupt)
 
 
+def pass_on_niceness(pid):
+    """The kernel shares the processors among sessions first, and a new session would get a full share."""
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/autogroup", "w", encoding="ascii") as file:
+        file.write(str(os.nice(0)))
+
+
 def call(argv, environment=None):
     """Returns a program's exit status. An interruption is passed on, and the program may clean up."""
     with subprocess.Popen(argv, stdin=subprocess.DEVNULL, env={**os.environ, **(environment or {})},
                           start_new_session=True) as program:
         try:
+            pass_on_niceness(program.pid)
             return program.wait()
         except KeyboardInterrupt:
             os.killpg(program.pid, signal.SIGTERM)
@@ -74,16 +82,22 @@ class Step:
     sanitized: bool = False
     is_split: bool = False  # among shards; another step goes to one shard, and only that one needs its build
     may_skip: bool = True
+    in_background: bool = False  # it waits for no clock, and so can live on the processor time that later steps leave
 
     def run(self, scope, journal):
-        if not self.has_tests(scope, journal):
-            return
+        if self.has_tests(scope, journal):
+            self.build(scope, journal)
+            self.check(scope, journal)
+
+    def build(self, scope, journal):
         for command in self.builds if scope.builds else ():
             log, watch = f"build/logs/{self.name}-build.log", Stopwatch()
             if call(["sh", "-c", f'{{ {command} 2>&1; echo "exit $?"; }} | tests/runner/progress compiling {log}']):
                 add_failure(journal, f"{self.name}: {command}", f"the build has failed; see {log}")
                 raise BuildFailed(command)
             say(f"   {command}: {watch}")
+
+    def check(self, scope, journal):
         watch = Stopwatch()
         if self.sanitized:
             self.test_with_sanitizers(scope, journal)
@@ -92,7 +106,7 @@ class Step:
         for result in () if self.may_skip else journal.read():
             if result.outcome == SKIPPED:
                 add_failure(journal, result.name, f"this list needs the test, which could not run: {result.text}")
-        say(f"   {counts(journal.read())} in {watch}")
+        say(f"   {self.name}: {counts(journal.read())} in {watch}")
 
     def test_with_sanitizers(self, scope, journal):
         """A report of any program is a failure, whatever the tests say."""

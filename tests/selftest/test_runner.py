@@ -174,6 +174,21 @@ def test_the_shards_together_have_each_step():
     assert sorted(names) == sorted(step.name for step in lists.LISTS["all"] for _ in range(3 if step.is_split else 1))
 
 
+def test_a_step_in_the_background_runs_nicely_beside_the_next_and_counts(tmp_path, record):
+    os.mkfifo(tmp_path / "meeting")
+    (tmp_path / "CTestTestfile.cmake").write_text("""
+        add_test(first sh -c "nice >meeting; exit 1")
+        add_test(second grep -x 19 meeting)
+        set_tests_properties(first PROPERTIES LABELS first TIMEOUT 120)
+        set_tests_properties(second PROPERTIES LABELS second TIMEOUT 120)""")
+    steps = [CTest(name=name, label=name, folder=str(tmp_path), in_background=name == "first")
+             for name in ("first", "second")]
+    main.run(steps, ONE_LANE, record)
+    assert [result.outcome for step in steps for result in record.journal(step).read()] == [FAILED, PASSED]
+    assert all(map(record.is_finished, steps))
+    assert main.conclude(steps, record) == RED
+
+
 def test_a_build_that_fails_is_red(record, monkeypatch):
     monkeypatch.chdir(TESTS.parent)
     step = CTest(name="made-up", label="unit", builds=("false",))
