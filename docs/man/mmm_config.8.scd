@@ -80,10 +80,11 @@ that everybody may read or write are refused.
 		The running servers, or the source, are MySQL with gtid_mode=OFF, and the cluster keeps that.
 
 	*--watchdog* _DEVICE_
-		Fencing by sbd without a disk, in place of fencing devices. It needs three votes.
+		Fencing by sbd without a disk. It needs three votes. If a host has fencing devices too, these are tried first.
 
 	*--watchdog-timeout* _SECONDS_
-		The time after which the watchdog resets a host, 5 to 600. Default: 5, with a quorum device 15. The cluster waits twice as long.
+		The time after which the watchdog resets a host, 5 to 600. The cluster waits twice as long. The default follows from
+		*--max-silence*; with a new cluster's 3 it is 5, or 15 with a quorum device.
 
 	*--durability* lossless|available
 		As the parameter of *ocf_mmm_mysql*(7). Default: lossless with three hosts or more; with two and a third

@@ -15,8 +15,7 @@ mmm_control - show and move the roles of a MySQL master-master cluster
 every node of a Pacemaker cluster that runs the resource agents *ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps no state:
 it reads the cluster's configuration and status, and acts through Pacemaker.
 
-A host is a node on which the database may run. A role is a resource of type *ocf:mmm:vip*: exclusive
-(the writer) when it is a primitive, balanced (readers) when it is a clone.
+docs/mmm_control.md has the rules by which commands refuse, and their limits; docs/mysql.md explains the host states.
 
 @_name_ chooses the database resource where a cluster has several: the id of the primitive or of its
 clone. The name of the cluster itself is accepted as well.
@@ -36,18 +35,18 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *status* *--check*
 	Answers as a plugin of Nagios or Icinga: one line, and the exit status 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).
+	Run it as root. So that a switchover raises no alarm, it checks again for up to 5 s before it reports a problem.
 
 *ping* [*--json*]
 	Says whether the cluster answers.
 
 *show*
 	One line per host: name, address, master or slave, state, and its roles. Warnings come first, in lines that
-	begin with "# Warning:". Examples are no quorum, no fencing, an address that no host has, an unreachable host,
-	and a blocked resource.
+	begin with "# Warning:". A lost host keeps its roles until it is fenced, because it may still use its addresses.
 
 *checks* [_host_|all [_check_|all]]
 	The results of the checks _ping_, _mysql_, _rep_threads_ and _rep_backlog_ on one host or all of
-	them, with the time each has last changed.
+	them, with the time each has last changed. An unknown time is printed as the first second of 1970.
 
 *show --json*, *checks --json* [_host_|all [_check_|all]]
 	The same as one line of JSON.
@@ -71,19 +70,12 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *set_ip* _ip_ _host_
 	In PASSIVE only: chooses the host for the exclusive role with this address. *set_active* and
-	*set_manual* move it there.
+	*set_manual* move it there, and end PASSIVE even if the move is refused. A reader's address cannot be placed.
 
 *move_role* _role_ _host_
 	Moves an exclusive role to a host, or takes a balanced role off it. The command waits until the
 	cluster has done it, or reports why it has not and who has the role now. It refuses at once what
-	cannot succeed, for instance a host whose state is not ONLINE. No constraint is left behind.
-
-	A switchover of the writer is also refused when the host is more than max_backlog seconds behind, when a
-	client's statement or transaction on the writer is older than max_kill_retries seconds, or when the
-	host's agent would refuse the promotion. The old writer is not touched by a refusal.
-
-	In ACTIVE it is refused as well while the role is on its preferred host. In MANUAL the writer is
-	pinned to its new host.
+	cannot succeed or would harm, and then leaves the old writer alone. No constraint is left behind.
 
 *move_role --now* _role_ _host_
 	The same without asking the servers, and without warming.
@@ -100,13 +92,13 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	candidate. With _host_ the other hosts are left out. Long lines are wrapped on a terminal only.
 
 *plan move_role* [*--json*] _role_ _host_
-	What *move_role* would do, step by step, and what would prevent it. Changes nothing.
+	What *move_role* would do, step by step, and what would prevent it. Changes nothing. If the host needs more than a
+	second to catch up, the clients' wait is only an estimate.
 
 *plan lose* [*--json*] [_host_ [_host_]]
 	What would happen if these hosts died now; without a name, each in turn. Reports whether there
-	would be quorum, which host would be promoted, whether that host could verify that it has all committed
-	transactions, what could be lost, and how long writes would stop. Changes nothing. With *--strict* it
-	exits with 1 unless writes are known to continue without a loss.
+	would be quorum, which host would be promoted, whether that host could verify that it has all confirmed
+	commits, what could be lost, and how long writes would stop. Changes nothing.
 
 *drill* [*--kill*|*--fence*] [*--account* _file_] [*--yes*] [*--json*]
 	Moves the writer to the next master and back, while a test client writes through the writer's address.
@@ -140,7 +132,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	Compares the data of these hosts, or of all replicas, with the writer's, while clients write. A standby
 	cluster is compared with its source. No data is changed. _list_ names schemas (db) and tables (db.table),
 	separated by commas. The rows are read with the account in the group [client] of _file_, or else with the
-	agent's. With *--strict* it ends with 1 unless the data is equal.
+	agent's.
 
 *report* [*--hours* _n_] [*--json*] [_file_]
 	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
@@ -185,7 +177,7 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 *plan lose*
 	forecasts (lost, outcome, writer_before, writer, quorum, fenced, proof, proof_reasons, could_be_lost,
 	without_writes_ms, not_measured, objections, warnings). proof is the check that the new writer has all
-	committed transactions: holds, has_gaps, refused, not_needed or unknown.
+	confirmed commits: holds, has_gaps, refused, not_needed or unknown.
 
 *drill*
 	passed, time, way, acknowledged, failed_requests, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
@@ -221,31 +213,17 @@ pcs constraint location mysql-clone rule constraint-id=mmm-prefer-writer role=Pr
     score=550 '#uname' eq M1 and mmm-state-mysql eq ONLINE
 ```
 
-# HOST STATES
-
-[[ *State*
-:- *Meaning*
-|  ONLINE
-:  healthy; may have roles
-|  REPLICATION_DELAY
-:  its replication is further behind than max_backlog
-|  REPLICATION_FAIL
-:  its replication does not run
-|  AWAITING_RECOVERY
-:  it gets no role yet, for example because it is quarantined; the reason is in the attribute mmm-reason-_resource_
-|  ADMIN_OFFLINE
-:  taken out by an operator: *set_offline*, standby, or a ban of the database
-|  HARD_OFFLINE
-:  the host or its database server is down
-
 # EXIT STATUS
 
 As with MySQL-MMM, 0 whenever there is a reply, whatever it says: the first word of the reply is "OK:"
-or "ERROR:". 1 when the cluster does not answer. 128 and the number of the signal when a command that
+or "ERROR:". 1 when the cluster does not answer, or the database resource or its history is not found. 128 and the number of the signal when a command that
 waits, or *--watch*, was interrupted. 255 without a command.
 
 With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that begins with "ERROR:" or
-"Error:", and 2 for an invalid command. *status* and *compare* then exit with 1 unless their result is OK.
+"Error:", and 2 for an invalid command. *status* and *compare* then exit with 1 unless their result is OK, *plan lose* unless
+its outcome is _survives_, and *drill* unless it has passed.
+
+Replies go to standard output, even those with "ERROR:"; all else goes to standard error.
 
 # ENVIRONMENT
 
@@ -277,8 +255,7 @@ _/etc/mmm-ha/credentials.cnf_
 
 _/etc/mmm-ha/drill.cnf_
 	The account of the drill's test client, mode 600: [client] with user, password and database, perhaps
-	host, port, ssl-ca, ssl-cert and ssl-key. It needs CREATE, DROP, INSERT, SELECT and UPDATE on the
-	table mmm_drill of that database.
+	host, port, ssl-ca, ssl-cert and ssl-key. docs/mmm_control.md has its privileges.
 
 # EXAMPLES
 

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // This host's part in warming the next writer. Only a program on the server's host can read and
-// write the server's list of pages.
+// write the server's list of pages. SQL would not do: INNODB_BUFFER_PAGE burdens a large server,
+// and reading or writing files needs the privilege FILE.
 #pragma once
 
 #include "lib/db/server.h"
