@@ -170,14 +170,15 @@ that everybody may read or write are refused.
 
 	Servers in use are taken over while they run, as *plan* has shown. The primary stays the writer, hosts without tables get a copy
 	of its data, and the other hosts' data is compared with it. That needs mmm-ha-tools on each host. It fails if a replica differs,
-	although the cluster then runs. After an interruption, run *apply* again to continue.
+	although the cluster then runs.
 
 	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and replaces its data with
 	*mmm_clone*(8). The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
 	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
-	durability=lossless. No other server restarts. After an interruption, run *apply* again to continue.
+	durability=lossless. No other server restarts.
 
 	A change that needs other steps first is refused with these steps: for instance a host's address, a password, or a quorum device.
+	After an interruption, run *apply* again to continue.
 
 	*--wait*
 		Returns when clients can write; on a standby, when Pacemaker is idle.
@@ -196,10 +197,9 @@ that everybody may read or write are refused.
 	mmm-alert.service on this node. Run it on each node. It adds only what is missing, and needs no cluster.conf.
 
 *leave*
-	Hands the servers of all hosts back to systemd, as plain replication from the present writer. It checks each host, has
-	Pacemaker stop the servers, and removes the database, its addresses and its alerts from the cluster. Each host then writes
-	its role into zz-mmm.cnf, and enables and starts the server's unit. Other resources stay. It prints where clients must
-	connect. Run it on one host, and again after an interruption. It needs no cluster.conf, but mmm-ha-tools on each host.
+	Hands the servers of all hosts back to systemd, as plain replication from the present writer, and removes the database, its
+	addresses and its alerts from the cluster. Run it on one host, and again after an interruption. It needs no cluster.conf.
+	docs/runbooks.md says what to do before and afterwards.
 
 *credentials*
 	Writes the passwords of agent and replication into the option file that every host needs for itself, usually

@@ -15,10 +15,13 @@ mmm_control - show and move the roles of a MySQL master-master cluster
 every node of a Pacemaker cluster that runs the resource agents *ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps no state:
 it reads the cluster's configuration and status, and acts through Pacemaker.
 
+A host is a node on which the database may run; remote and guest nodes do not count. A role is a resource of type *ocf:mmm:vip*: exclusive
+(the writer) when it is a primitive, balanced (readers) when it is a clone. Its hosts are those that no -INFINITY constraint excludes.
+
 docs/mmm_control.md has the rules by which commands refuse, and their limits; docs/mysql.md explains the host states.
 
 @_name_ chooses the database resource where a cluster has several: the id of the primitive or of its
-clone. The name of the cluster itself is accepted as well.
+clone. The name of the cluster itself is accepted as well. A role that is tied to no database is shown with each.
 
 With the package bash-completion, Tab completes commands, hosts, roles, addresses and checks.
 
@@ -55,13 +58,11 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	Prints *show* again whenever it has changed, until Ctrl-C. Checks each second, or each _seconds_.
 
 *mode* [*--json*]
-	_ACTIVE_; _MANUAL_: the writer stays where it is, also when it fails; _WAIT_: nobody is the writer
-	yet, because a master waits for the other one; _PASSIVE_: Pacemaker leaves the database and the
-	roles alone, because of *set_passive*, or because the cluster is in maintenance mode.
+	_ACTIVE_: automatic failover. _MANUAL_: the writer stays where it is, also when it fails. _WAIT_: a master waits for the
+	other one. _PASSIVE_: Pacemaker leaves the database and the roles alone.
 
 *set_active*, *set_manual*, *set_passive*
-	Switch the mode. *set_passive* makes only the database and the roles unmanaged. *set_active* does not
-	end the maintenance mode of the whole cluster. If a command was killed, run it again.
+	Switch the mode. *set_passive* makes only the database and the roles unmanaged. If a command was killed, run it again.
 
 *set_offline* _host_, *set_online* _host_
 	*set_offline* takes a host's roles away and stops its replication; the server keeps running. This
