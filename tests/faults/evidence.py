@@ -81,6 +81,7 @@ def verify(cluster, log, nodes):
     if not found:
         raise LabError(f"lab verify: {done.stderr.strip()} {done.stdout}")
     wrong = other_troubles(done.stderr) if done.returncode else []
+    wrong += [line for line in done.stdout.splitlines() if wrong and ", checksum " in line]
     wrong += [f"{node} has {number} rows that nobody was told of" for node, number in UNEXPECTED.findall(done.stdout)]
     return Verdict(*(int(word) for word in found.groups()), "; ".join(wrong))
 

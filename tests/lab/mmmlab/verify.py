@@ -11,6 +11,7 @@ from .dialect import coordinates
 from .node import Node
 
 QUERY_SECONDS = 60
+MOST_READINGS = 3
 ER_NO_SUCH_TABLE = 1146
 
 
@@ -47,6 +48,21 @@ def rows_of(cursor):
 def _rows(node):
     with database.node_cursor(node, QUERY_SECONDS) as cursor:
         return rows_of(cursor)
+
+
+def _tables(lab, world, names, within):
+    """(the rows of each server, who did not catch up). A write that its client has given up can still arrive, when TCP
+    sends it again. So the writer is read before and after the others, and if it has got a row all are read anew."""
+    def writers_rows():
+        return _rows(Node(lab, world.only_writable)) if world.only_writable in names else None
+    for _ in range(MOST_READINGS):
+        before = writers_rows()
+        behind = _catch_up(lab, world, names, within)
+        tables = {name: _rows(Node(lab, name)) for name in names if name != world.only_writable}
+        after = writers_rows()
+        if before == after or behind:
+            break
+    return {name: tables.get(name, after) for name in names}, behind
 
 
 def _checksum(rows):
@@ -104,8 +120,7 @@ def verify(lab, path, only, within):
         raise LabError("no server runs that could be compared")
     hung = [n for n in names if world.servers[n].status == "hung"]
     try:
-        behind = _catch_up(lab, world, [n for n in names if n not in hung], within)
-        tables = {n: _rows(Node(lab, n)) for n in names if n not in hung}
+        tables, behind = _tables(lab, world, [n for n in names if n not in hung], within)
     except database.SQL_ERRORS as error:
         raise LabError(f"a server was lost while comparing: {database.sql_message(error)}") from None
     writer = world.only_writable if world.only_writable in tables else None
