@@ -26,7 +26,6 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
     promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
-set_target_properties(simulated_agent PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 # forecast.cpp stands between the promotion and its decision.
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/mysql/promotion/promotion.cpp PROPERTIES
     COMPILE_DEFINITIONS decide_patiently=decide_without_forecast)
@@ -67,7 +66,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp start_by_hand.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
     administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp)
-set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 10)
+set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/instead)

@@ -17,12 +17,12 @@ using mmm::cat;
 namespace {
 
 /// ER_SERVER_SOURCE_FATAL_ERROR_READING_BINLOG, in the text of which the source's own number is.
-constexpr int refused_by_source = 13114;
+constexpr int fatal_error_of_source = 13114;
 
 ReplicationError refusal(std::string_view why)
 {
     return {
-        refused_by_source,
+        fatal_error_of_source,
         cat("Got fatal error 1236 from source when reading data from binary log: '", why, "'")};
 }
 

@@ -28,7 +28,7 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr seconds tell_budget{10};
+constexpr seconds record_budget{10};
 /// Losses that a host tells the others of; one return may find two.
 constexpr std::ptrdiff_t most_told = 5;
 /// An older request, or notice, was about another move.
@@ -134,7 +134,7 @@ bool is_finding_of(const model::HistoryEntry& entry, const std::string& host)
 void keep_finding(
     const std::string& resource, const std::string& host, const model::HistoryEntry& finding)
 {
-    log::failure(config::HistoryFile(resource).append(finding, Deadline::after(tell_budget)));
+    log::failure(config::HistoryFile(resource).append(finding, Deadline::after(record_budget)));
     tell_own_history(resource, host);
 }
 
@@ -203,8 +203,8 @@ void finish_move(
                                       std::max<std::int64_t>(*first_commit_ms - opened_at_ms, 0))
                                 : std::nullopt;
     const auto& resource = settings.resource;
-    const auto turn = lock_telling(resource, Deadline::after(tell_budget));
-    const auto soon = Deadline::after(tell_budget);
+    const auto turn = lock_telling(resource, Deadline::after(record_budget));
+    const auto soon = Deadline::after(record_budget);
     const config::HistoryFile history(resource);
     // The attribute may hold a later move, which this one must not replace.
     if (const auto outdated = has_opened_again(history, entry); !outdated) {
@@ -220,9 +220,9 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
 {
     const auto& resource = settings.resource;
     // A slow word of this host's move before would replace the word of this move.
-    const auto turn = lock_telling(resource, Deadline::after(tell_budget));
+    const auto turn = lock_telling(resource, Deadline::after(record_budget));
     const ClusterMemory memory(resource);
-    const auto soon = Deadline::after(tell_budget);
+    const auto soon = Deadline::after(record_budget);
     auto told = TermStore(settings).tell_opening(term, soon);
     auto entry = whole_entry_of(term, move, memory, soon);
     entry.from = model::writer_before(entry, config::HistoryFile(resource).read().value_or({}));
@@ -286,9 +286,10 @@ void finish_telling(const ocf::Call& call)
             return;
         }
         // The package was upgraded right after a released version had opened the server.
-        const auto recorded = term->is_written_first
-                                  ? Result<>()
-                                  : TermStore(settings).record(*term, Deadline::after(tell_budget));
+        const auto recorded =
+            term->is_written_first
+                ? Result<>()
+                : TermStore(settings).record(*term, Deadline::after(record_budget));
         log::failure(recorded);
         if (recorded) {
             tell_move(settings, *term, *untold);
@@ -298,7 +299,7 @@ void finish_telling(const ocf::Call& call)
 
 void keep_history(const std::string& resource, const std::string& writer)
 {
-    const auto deadline = Deadline::after(tell_budget);
+    const auto deadline = Deadline::after(record_budget);
     do {
         pause_for(clients_first);
         if (deadline.passed()) {
@@ -315,7 +316,7 @@ void keep_history(const std::string& resource, const std::string& writer)
 
 void catch_up_history(const std::string& resource, const std::string& writer)
 {
-    static_cast<void>(add_told_move(resource, writer, Deadline::after(tell_budget)));
+    static_cast<void>(add_told_move(resource, writer, Deadline::after(record_budget)));
 }
 
 void finish_history(const std::string& resource)
@@ -346,7 +347,7 @@ void tell_own_history(const std::string& resource, const std::string& host)
         }
     }
     lines.erase(lines.begin(), lines.end() - std::min(std::ssize(lines), most_told));
-    log::failure(ClusterMemory(resource).write_losses(lines, Deadline::after(tell_budget)));
+    log::failure(ClusterMemory(resource).write_losses(lines, Deadline::after(record_budget)));
 }
 
 void keep_loss(const std::string& resource, const model::LossEntry& loss)
@@ -370,7 +371,7 @@ void settle_loss(const std::string& resource, const std::string& host, std::uint
 
 void collect_losses(const std::string& resource)
 {
-    const auto deadline = Deadline::after(tell_budget);
+    const auto deadline = Deadline::after(record_budget);
     for (const auto& line : ClusterMemory(resource).read_losses(deadline)) {
         const auto entry = model::parse_entry(line);
         const config::HistoryFile history(resource);
