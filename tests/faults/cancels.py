@@ -11,14 +11,14 @@ from faults.outsider import password
 from faults.promise import commits_wait, stays_closed
 from faults.scenario import BOTH, LOSSLESS, MARIADB, scenario
 from faults.scene import FOLDER
-from support.lab_cluster import WRITER_IP
+from support.lab_cluster import THIRD_VOTE_IP, WRITER_IP
 
 
 @contextlib.contextmanager
 def only_clients_reach(scene, node):
-    """In one step: while one replica is left, no commit waits."""
+    """In one step: while one replica is left, no commit waits. A writer that reached a third vote could win it."""
     own = scene.address(node)
-    others = ", ".join(scene.address(other) for other in scene.nodes if other != node)
+    others = ", ".join([THIRD_VOTE_IP, *(scene.address(other) for other in scene.nodes if other != node)])
     scene.on_switch(f"""table bridge island {{ chain cut {{ type filter hook forward priority 0;
                         ip saddr {own} ip daddr {{ {others} }} drop
                         ip daddr {own} ip saddr {{ {others} }} drop; }}; }}""")

@@ -14,6 +14,7 @@ REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__
 PROGRAM = os.path.join(REPOSITORY, "tests", "lab", "lab")
 NODES = ("M1", "M2", "slave1")
 ADDRESSES = {"M1": "192.168.0.65", "M2": "192.168.0.66", "slave1": "192.168.0.67"}
+THIRD_VOTE_IP = "192.168.0.60"
 WRITER_IP = "192.168.0.70"
 RATE = 300  # writes a second, unless somebody says something else
 HOST_LINE = re.compile(r"  (\S+)\((\S+)\) (\w+)/(\w+)\. Roles: (.*)")
