@@ -75,6 +75,21 @@ def a_dba_pages_through_the_binary_log(scene):
     assert server_of(scene, scene.writer_) == server
 
 
+@scenario(longest=90)
+def a_dba_pages_through_the_binary_log_in_maintenance(scene):
+    """The cluster then leaves the session alone too, for twice the time after which it would have ended it."""
+    def are_held_up():
+        return time.time() - scene.run.acknowledged()[-1] > 3
+    server, log = server_of(scene, scene.writer_), fill_a_log(scene, scene.writer_)
+    scene.run_on("slave1", "pcs", "property", "set", "maintenance-mode=true")
+    with scene.beside(PROGRAM, "exec", scene.writer_, "--", "sh", "-c", paging(log, 55)):
+        scene.wait_for("commits to wait", are_held_up)
+        scene.stays(35, "the session holds the commits up", are_held_up)
+        scene.writes_go_on()
+    scene.run_on("slave1", "pcs", "property", "unset", "maintenance-mode")
+    assert server_of(scene, scene.writer_) == server
+
+
 @scenario(servers=BOTH, longest=120)
 def a_commit_of_few_rows_computes_for_long(scene):
     """It writes no log for longer than a hung server may: the server is left alone."""

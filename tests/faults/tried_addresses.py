@@ -70,6 +70,29 @@ def the_writer_refuses_new_clients_in_many_ways(scene):
     scene.sql(writer, f"SET GLOBAL {read_only} = OFF")
 
 
+@scenario(servers=BOTH, longest=90)
+def the_tried_statement_waits_for_a_replica(scene):
+    """No replica can log in for 30 s, so commits wait: the tries of the `statement` do not pile up on the writer."""
+    def sessions(user):
+        return scene.sql(scene.writer_, f"SELECT id FROM information_schema.processlist WHERE user = '{user}'").split()
+
+    def set_account(word):
+        scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER mmm_replication@'192.168.0.%' ACCOUNT {word}")
+    usual = scene.sql(scene.writer_, "SELECT @@max_connections")
+    scene.sql(scene.writer_, "SET GLOBAL max_connections = 3000")  # the lab's client leaves each waiting commit behind
+    with an_account_like_the_applications(scene):
+        set_account("LOCK")
+        scene.sql(scene.writer_, ";".join(f"KILL {session}" for session in sessions("mmm_replication")))
+        scene.wait_for("a try that waits", lambda: scene.sql(
+            scene.writer_, "SELECT id FROM information_schema.processlist WHERE user = 'canary' AND time > 2"))
+        scene.stays(30, "few sessions of the tries", lambda: len(sessions("canary")) <= 3)
+        scene.finds("commits_wait")
+        set_account("UNLOCK")
+        scene.writes_go_on()
+        scene.finds_no_more("writes_failing")
+    scene.sql(scene.writer_, f"SET GLOBAL max_connections = {usual}")
+
+
 @scenario(moves=1, servers=BOTH, longest=40)
 def the_writer_can_start_no_thread(scene):
     """The writer's server lets nobody in, not even the agent: status quotes it, and its advice brings a failover."""
