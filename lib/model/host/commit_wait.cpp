@@ -20,6 +20,8 @@ namespace {
 constexpr std::chrono::milliseconds shortest_wait{3000};
 /// A large transaction needs time to reach the log and a replica. It gets less of it when other
 /// clients' commits wait behind it.
+/// A commit that computes also pauses for seconds, and the first samples may fall into a pause.
+constexpr std::chrono::milliseconds wait_of_lone_commit{10000};
 constexpr std::chrono::milliseconds wait_behind_large_commit{10000};
 constexpr std::chrono::milliseconds wait_of_lone_large_commit{60000};
 
@@ -59,7 +61,9 @@ std::optional<CommitWait> find_commit_wait(const CommitWatch& watch, const Commi
     }
     const bool is_large = look.stalled && look.stalled->has_large_commit &&
                           cause != Cause::no_replica && cause != Cause::lock;
-    if (lasted < (is_large && !watch.wait ? tolerated_wait(*look.stalled) : shortest_wait)) {
+    const bool may_be_harmless = is_large ? !watch.wait || watch.wait->cause == Cause::unknown
+                                          : !watch.wait && cause == Cause::unknown;
+    if (lasted < (may_be_harmless ? tolerated_wait(*look.stalled) : shortest_wait)) {
         return std::nullopt;
     }
     auto wait = commit_wait_of(
@@ -163,10 +167,12 @@ bool is_commit_computing(
 
 std::chrono::milliseconds tolerated_wait(const StalledWrites& stalled)
 {
-    if (!stalled.has_large_commit) {
-        return shortest_wait;
+    const bool is_lone = stalled.sessions <= 1;
+    if (stalled.has_large_commit) {
+        return is_lone ? wait_of_lone_large_commit : wait_behind_large_commit;
     }
-    return stalled.sessions > 1 ? wait_behind_large_commit : wait_of_lone_large_commit;
+    return is_lone && !stalled.wait_for_lock && !stalled.wait_for_replica ? wait_of_lone_commit
+                                                                          : shortest_wait;
 }
 
 std::int64_t CommitWatch::unacknowledged_ms(const ServerFacts& facts, std::int64_t uptime_ms) const

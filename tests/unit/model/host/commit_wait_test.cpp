@@ -66,7 +66,7 @@ TEST_F(AWatchOfCommits, TellsALockFromAnIdleWriter)
 
 TEST_F(AWatchOfCommits, NeedsTwoListsForAnUnknownCause)
 {
-    stalled_ = {1, std::chrono::seconds(60), false};
+    stalled_ = {2, std::chrono::seconds(60), false};
     EXPECT_EQ(look_at(100), std::nullopt);
     EXPECT_EQ(look_at(104), std::nullopt) << "a long statement that has just reached its commit";
     EXPECT_EQ(look_at(106).value().cause, Cause::unknown);
@@ -102,9 +102,20 @@ TEST_F(AWatchOfCommits, RaisesNoAlarmInAPauseOfACommitThatComputes)
     EXPECT_NE(look_at(80), std::nullopt);
 }
 
+TEST_F(AWatchOfCommits, GivesALoneOneTimeToShowThatItComputes)
+{
+    stalled_ = {.sessions = 1};
+    for (std::int64_t second = 10; second < 20; second += 2) {
+        EXPECT_EQ(look_at(second), std::nullopt) << second;
+    }
+    EXPECT_EQ(look_at(20).value().cause, Cause::unknown);
+    stalled_.has_large_commit = true;
+    EXPECT_EQ(look_at(22), std::nullopt);
+}
+
 TEST_F(AWatchOfCommits, NamesTheSessionThatMayHoldThemUp)
 {
-    stalled_ = {.sessions = 1, .others = {{42, "dba@desk", std::chrono::seconds(60)}}};
+    stalled_ = {.sessions = 2, .others = {{42, "dba@desk", std::chrono::seconds(60)}}};
     look_at(100);
     look_at(104);
     const auto wait = look_at(106).value();
@@ -186,7 +197,9 @@ TEST_F(AWaitingCommit, DoesNotHangWhileAnythingExplainsItsWait)
 TEST_F(AWaitingCommit, IsNoAlarmAnyMoreOnceItIsSeenToCompute)
 {
     signs_.stalled.sessions = 1;
-    wait_for(6);
+    wait_for(9);
+    EXPECT_FALSE(hang_.wait());
+    wait_for(3);
     EXPECT_TRUE(hang_.wait());
     wait_for(2, [](CommitSigns& signs) { signs.commit_computes = true; });
     EXPECT_FALSE(hang_.wait());
