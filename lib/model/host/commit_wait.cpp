@@ -208,9 +208,9 @@ CommitWatch watch_commits(CommitWatch before, const CommitLook& look)
     }
     auto seen = look;
     if (seen.stalled) {
-        before.was_large =
-            seen.stalled->sessions > 0 && (before.was_large || seen.stalled->has_large_commit);
+        // The sessions are listed after the facts are read, and the large commit may end between.
         seen.stalled->has_large_commit |= before.was_large;
+        before.was_large = seen.stalled->sessions > 0 && seen.stalled->has_large_commit;
     }
     before.wait = find_commit_wait(before, seen);
     if (look.stalled) {

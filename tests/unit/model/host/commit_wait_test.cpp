@@ -92,6 +92,18 @@ TEST_F(AWatchOfCommits, GivesALargeOneTimeUntilOthersHaveQueuedForLong)
     EXPECT_EQ(look_at(40), (CommitWait{5010, Cause::large_commit}));
 }
 
+TEST_F(AWatchOfCommits, RaisesNoAlarmForALargeOneThatEndsDuringALook)
+{
+    facts_.semi_sync.waiting = 1;
+    facts_.semi_sync.replicas = 1;
+    stalled_ = {.sessions = 1, .wait_for_replica = true, .has_large_commit = true};
+    look_at(10);
+    look_at(12);
+    stalled_ = {};
+    EXPECT_EQ(look_at(14), std::nullopt);
+    EXPECT_EQ(look_at(16), (CommitWait{5010, Cause::silent_replica})) << "so it is another";
+}
+
 TEST_F(AWatchOfCommits, RaisesNoAlarmInAPauseOfACommitThatComputes)
 {
     stalled_ = {.sessions = 1, .has_large_commit = true};
