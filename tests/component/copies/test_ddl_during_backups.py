@@ -19,22 +19,31 @@ REPLACEMENT = "DROP TABLE t; CREATE TABLE t LIKE first; INSERT INTO t (id) VALUE
 
 class ABackup(TwoServers):
     @contextlib.contextmanager
-    def ddl(self, engine, statements, goes_on=lambda: True):
-        """Notes the tables' rows after each statement, by GTID."""
+    def ddl(self, engine, statements, goes_on=lambda: True, without_pause=False):
+        """Notes the tables' rows after each statement, by GTID. A whole copy can fit into such a pause."""
         self.writer.sql("CREATE OR REPLACE DATABASE logs", "USE logs", f"CREATE TABLE t (id INT) ENGINE={engine}",
                         "CREATE TABLE first LIKE t")
         self.states, stop = {}, threading.Event()
 
+        def round_of(number):
+            return statements.format(n=number).split("; ") + [
+                f"DROP TABLE IF EXISTS old{number - 3}, new{number - 3}"] * (number >= 3)
+
+        def rush():
+            for first in itertools.count(step=50):
+                self.writer.sql("USE logs", *(each for n in range(first, first + 50) for each in round_of(n)))
+                if stop.is_set():
+                    return
+
         def work():
             for number in itertools.count():
-                for statement in statements.format(n=number).split("; ") + [
-                        f"DROP TABLE IF EXISTS old{number - 3}, new{number - 3}"] * (number >= 3):
+                for statement in round_of(number):
                     self.writer.sql("USE logs", statement)
                     self.states[self.position(self.writer)] = self.rows(self.writer)
                 if stop.is_set() or not goes_on():
                     return
         with concurrent.futures.ThreadPoolExecutor() as pool:
-            worker = pool.submit(work)
+            worker = pool.submit(rush if without_pause else work)
             try:
                 yield
             finally:
@@ -53,14 +62,14 @@ class ABackup(TwoServers):
         self.restore(store)
         self.assertEqual(self.rows(self.replica), self.states[self.position(self.replica)])
 
-    def assert_fails(self, engine, statements):
+    def assert_fails(self, engine, statements, **options):
         store = self.new_folder()
-        with self.ddl(engine, statements):
+        with self.ddl(engine, statements, **options):
             self.assertIn("created again during the copy (logs.t", self.refusal(self.writer, "back-up", store))
         self.assertEqual(os.listdir(store), [".lock"])
 
     def test_fails_while_myisam_tables_are_rotated_all_the_time(self):
-        self.assert_fails("MyISAM", ROTATION)
+        self.assert_fails("MyISAM", ROTATION, without_pause=True)
 
     @in_the_long_run
     def test_fails_while_tables_are_replaced_in_other_ways(self):
