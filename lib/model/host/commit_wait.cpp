@@ -18,10 +18,10 @@ namespace mmm::model {
 namespace {
 
 constexpr std::chrono::milliseconds shortest_wait{3000};
-/// A large transaction needs time to reach the log and a replica. It gets less of it when other
-/// clients' commits wait behind it.
 /// A commit that computes also pauses for seconds, and the first samples may fall into a pause.
 constexpr std::chrono::milliseconds wait_of_lone_commit{10000};
+/// A large transaction needs time to reach the log and a replica. It gets less of it when other
+/// clients' commits wait behind it.
 constexpr std::chrono::milliseconds wait_behind_large_commit{10000};
 constexpr std::chrono::milliseconds wait_of_lone_large_commit{60000};
 
