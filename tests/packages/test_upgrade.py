@@ -11,7 +11,7 @@ from unittest import mock
 
 import packages
 import root
-from faults.released import released_stage
+from faults.released import RELEASE, released_stage
 from root import run
 from support import lab_cluster
 from support.lab_cluster import NODES, LabCluster, Writes
@@ -48,7 +48,7 @@ class EarlierLab(LabCluster):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
-    release, version = "1f7250c", "0.4.0"
+    release, version = RELEASE, "0.5.0"
     has_archive = has_description = True
 
     @classmethod
@@ -167,7 +167,11 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,latest,logged" if self.has_archive else "full,later,latest"})
 
 
-class AClusterOfTheReleaseBefore(AClusterOfTheLastRelease):
+class AClusterOfTheFifthRelease(AClusterOfTheLastRelease):
+    release, version = "1f7250c", "0.4.0"
+
+
+class AClusterOfTheFourthRelease(AClusterOfTheLastRelease):
     release, version = "49ad09e", "0.3.0"
 
 
