@@ -30,6 +30,9 @@ constexpr int probes_per_period = 4;
 /// A server that refuses the account is no better a second later.
 constexpr milliseconds pause_after_refusal{5000};
 
+/// A full server refuses at once, and a slow one must not look silent for this login.
+constexpr milliseconds second_login_budget{200};
+
 // How logging in ended, as the child says it. A reason follows; after "connected" the statement
 // that asks for the end of the binary log, a line break, and the log's directory, or nothing.
 constexpr std::string_view said_connected = "connected ";
@@ -89,10 +92,20 @@ void log_in_for(int socket, const mysql::Settings& settings)
         send_error(socket, accounts.error());
         return;
     }
-    auto connection = db::Connection::open(
-        {settings.socket, {}, 0}, accounts->agent, Deadline::after(settings.login_timeout()));
+    const auto open = [&](milliseconds budget) {
+        return db::Connection::open(
+            {settings.socket, {}, 0}, accounts->agent, Deadline::after(budget));
+    };
+    auto connection = open(settings.login_timeout());
     if (!connection) {
         send_error(socket, connection.error());
+        return;
+    }
+    // A full server has one more connection for administrators. If the daemon kept that one,
+    // neither the agent nor a person could log in.
+    if (const auto second = open(second_login_budget);
+        !second && second.error().code == Errc::conflict) {
+        send_error(socket, second.error());
         return;
     }
     send_message(socket, cat(said_connected, describe_log(*connection)), connection->socket());

@@ -50,18 +50,33 @@ def lossless_again(scene, set_durability):
     assert "4294967295" in scene.sql(scene.writer_, "SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%_timeout'")
 
 
-@scenario(servers=BOTH, longest=60)
-def available_frees_commits_without_replicas(scene):
-    """The servers of both replicas are down, and commits wait. The command that why advises frees them, after the
-    writer's record has lost its promise."""
+def free_commits_without_replicas(scene, finding):
     with lossless_again(scene, set_by_pcs):
         for node in (scene.other, "slave1"):
             scene.lab("mysqld", node, "stop")
+        scene.finds(finding)
         frees_the_commits(scene, advice(scene))
         for node in (scene.other, "slave1"):
             scene.lab("mysqld", node, "start")
         for node in (scene.other, "slave1"):
             scene.wait_back(node)
+
+
+@scenario(servers=BOTH, longest=60)
+def available_frees_commits_without_replicas(scene):
+    """The servers of both replicas are down, and commits wait. The command that why advises frees them, after the
+    writer's record has lost its promise."""
+    free_commits_without_replicas(scene, "commits_wait")
+
+
+@scenario(servers=BOTH, longest=90)
+def available_frees_commits_that_fill_the_server(scene):
+    """Commits that wait for a replica have taken all of the writer's connections, and further clients keep trying.
+    The command that why advises frees the commits all the same."""
+    limit = scene.sql(scene.writer_, "SELECT @@max_connections")
+    scene.sql(scene.writer_, "SET GLOBAL max_connections = 30")
+    free_commits_without_replicas(scene, "connections_exhausted")
+    scene.sql(scene.writer_, f"SET GLOBAL max_connections = {limit}")
 
 
 @scenario(servers=BOTH, longest=60)

@@ -170,6 +170,25 @@ class AServerThatRefuses(MondTest):
             cursor.execute("SET GLOBAL max_connections = 100")
         self.assertEqual(self.reports(), [])
 
+    def test_for_too_many_connections_still_has_one_for_administrators(self):
+        self.started()
+        self.host.sql("SET GLOBAL max_connections = 10")
+        os.kill(self.daemon(), signal.SIGKILL)
+        wait_until(lambda: not self.daemons(), "the daemon is gone")
+        clients = self.host.take_all_connections()
+        self.addCleanup(lambda: [client.close() for client in clients])
+        clients.pop().close()
+
+        def sessions_of_the_agent():
+            with clients[0].cursor() as cursor:
+                cursor.execute("SHOW STATUS LIKE 'Threads_connected'")
+                return int(cursor.fetchone()["Value"]) - len(clients)
+        wait_until(lambda: sessions_of_the_agent() == 0, "the connection for administrators is free")
+        self.launch("mysql")
+        self.wait_for_log("cannot check the server: could not connect to socket")
+        wait_until(lambda: sessions_of_the_agent() == 0, "that connection is free again")
+        self.assertEqual(self.reports(), [])
+
     def test_for_a_wrong_password_is_alive(self):
         self.started()
         self.host.sql("SET sql_log_bin = 0", "SET PASSWORD FOR mmm_agent@localhost = PASSWORD('other')")
