@@ -8,6 +8,7 @@
 #include "lib/model/promotion/catch_up.h"
 #include "lib/model/promotion/obstacles.h"
 #include "lib/model/promotion/witnesses.h"
+#include "lib/model/writer/writer_plans.h"
 
 #include <algorithm>
 
@@ -175,6 +176,18 @@ absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition)
                (asked != inputs.peers.end() && (asked->facts || !has_ended));
     });
     return absent;
+}
+
+Durability durability_of_new_term(const PromotionInputs& inputs)
+{
+    const auto& last = inputs.rules.record;
+    const auto& self = *inputs.self.facts;
+    const bool has_promised = last && last->durability == Durability::lossless;
+    const bool commits_wait =
+        self.semi_sync.source_active &&
+        acknowledgement_is_as_wanted(self.semi_sync, Durability::lossless, {});
+    return self.read_only || has_promised || commits_wait ? inputs.rules.durability
+                                                          : Durability::available;
 }
 
 std::vector<KnownReplica> replicas_of_new_term(const PromotionInputs& inputs)

@@ -96,6 +96,12 @@ Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningF
 std::vector<std::string>
 absent_hosts(const PromotionInputs& inputs, const ClusterTransition& transition);
 
+/// WriterRecord::durability of the term that the promotion begins. A server that is writable
+/// already may be confirming commits without a replica, whatever the parameter says by now. Unless
+/// its commits wait for one, it promises no more than its last term did; amend_term() adds the
+/// promise later.
+Durability durability_of_new_term(const PromotionInputs& inputs);
+
 /// WriterRecord::replicas of the term that the promotion begins.
 std::vector<KnownReplica> replicas_of_new_term(const PromotionInputs& inputs);
 

@@ -127,7 +127,7 @@ model::WriterRecord record_of(
     record.move = inputs.next_move;
     record.writer = inputs.self.name;
     record.identity = facts.identity;
-    record.durability = settings.durability;
+    record.durability = model::durability_of_new_term(inputs);
     record.opened = facts.executed;
     record.opened_place = facts.binlog_place;
     record.former = last ? last->writer : "";

@@ -198,5 +198,26 @@ TEST(AReplicaOfTheTerm, ThatWasRemovedStaysUntilAnotherHasEverything)
     EXPECT_EQ(at.term.find_replica("s1"), nullptr);
 }
 
+TEST(ANewTerm, OfAWritableServerPromisesNothingNewUnlessItsCommitsWait)
+{
+    const Forgetful at;
+    PromotionInputs inputs{Host("m1"), {}, at.rules};
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::lossless);
+    inputs.self.facts->read_only = false;
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::available);
+    inputs.rules.record = at.term;
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::lossless);
+    inputs.rules.record->durability = Durability::available;
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::available);
+
+    auto& semi_sync = inputs.self.facts->semi_sync;
+    semi_sync.available = semi_sync.source_enabled = true;
+    semi_sync.after_sync = semi_sync.waits_alone = true;
+    semi_sync.timeout_ms = acknowledgement_forever_ms;
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::available) << "it has given up waiting";
+    semi_sync.source_active = true;
+    EXPECT_EQ(durability_of_new_term(inputs), Durability::lossless);
+}
+
 } // namespace
 } // namespace mmm::model
