@@ -191,6 +191,7 @@ void list_state_fields(auto& table, auto& state)
         table.field("untold.left_at_ms", move->loss.left_at_ms);
         table.field("untold.fenced_at_ms", move->loss.fenced_at_ms);
         table.field("untold.opened_at_ms", move->opened_at_ms);
+        table.field_if_set("untold.has_stayed_open", move->has_stayed_open);
         table.field("untold.possible_loss", move->possible_loss, as_sentences);
         table.field("untold.accepted_loss", move->accepted_loss, as_sentences);
     }

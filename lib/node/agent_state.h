@@ -102,6 +102,7 @@ struct UntoldMove {
     std::int64_t opened_at_ms = 0;  ///< when the server became writable, just after the record
     std::string heard_closing = {}; ///< Role::heard_closing
     WritersLoss loss = {};
+    bool has_stayed_open = false; ///< the cluster has promoted a server that was writable already
 
     bool operator==(const UntoldMove&) const = default;
 };

@@ -77,11 +77,15 @@ Outcome end_unopened(
     return put_off_closed(call, settings, server, *choice.work);
 }
 
-void announce(const ocf::Call& call, const Settings& settings, const model::WriterRecord& term)
+void announce(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::WriterRecord& term,
+    bool has_stayed_open)
 {
     forget_lease_end(call.environment.resource);
     // Until it tells its score, a former writer that comes back could be preferred to this host.
-    tell_of_move(call, term, [=] { judge_at_once(call, settings); });
+    tell_of_move(call, term, has_stayed_open, [=] { judge_at_once(call, settings); });
     if (has_rival(call.environment, settings)) {
         log::failure(claim_writers_score(call));
     }
@@ -197,7 +201,8 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
                                                             : std::nullopt;
 
     log_phase(3, "record this host as the writer in the cluster's configuration");
-    const auto term = record_term(call, settings, server, *promotion, steps.is_done());
+    const bool is_writable = steps.is_done();
+    const auto term = record_term(call, settings, server, *promotion, is_writable);
     if (!term) {
         return give_up(term.error());
     }
@@ -212,7 +217,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     }
 
     log_phase(5, "let the replicas replicate from this host");
-    announce(call, settings, *term);
+    announce(call, settings, *term, is_writable);
 
     // Last, because there may be thousands of events.
     log_phase(6, "start the scheduled events");

@@ -226,7 +226,12 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
     auto told = TermStore(settings).tell_opening(term, soon);
     auto entry = whole_entry_of(term, move, memory, soon);
     entry.from = model::writer_before(entry, config::HistoryFile(resource).read().value_or({}));
-    if (entry.interruption_ms && model::commits_need_replica(term.durability)) {
+    if (move.has_stayed_open && entry.from == entry.to) {
+        // After a change of a parameter Pacemaker can forget that the server is promoted.
+        entry.kind = model::MoveKind::planned;
+        entry.interruption_ms = 0;
+        entry.outage.reset();
+    } else if (entry.interruption_ms && model::commits_need_replica(term.durability)) {
         log::failure(run_in_background("mmm-recorder", {}, [=] {
             finish_move(settings, term, entry, std::max(term.opened_at_ms, move.opened_at_ms));
         }));
@@ -249,11 +254,15 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
 } // namespace
 
 void tell_of_move(
-    const ocf::Call& call, const model::WriterRecord& term, const std::function<void()>& when_told)
+    const ocf::Call& call,
+    const model::WriterRecord& term,
+    bool has_stayed_open,
+    const std::function<void()>& when_told)
 {
     const auto settings = settings_of(call.parameters);
     const auto& resource = settings.resource;
     UntoldMove move{term.to_text(), term.possible_loss, term.accepted_loss, 0, wall_clock_ms()};
+    move.has_stayed_open = has_stayed_open;
     update_agent_state(resource, [&](AgentState& state) {
         const auto lost_at_ms = std::exchange(state.role.writer_lost_at_ms, 0);
         move.noticed_at_ms = lost_at_ms != 0 ? lost_at_ms : state.noticed_at_ms;

@@ -14,8 +14,12 @@ namespace mmm::mysql {
 
 /// For a writer that has just become writable. Lets the writer's address come up. Then, in the
 /// background, reports the move to the other hosts at once and calls `when_told`.
+/// `has_stayed_open`: the server was writable before this promotion.
 void tell_of_move(
-    const ocf::Call& call, const model::WriterRecord& term, const std::function<void()>& when_told);
+    const ocf::Call& call,
+    const model::WriterRecord& term,
+    bool has_stayed_open,
+    const std::function<void()>& when_told);
 
 /// Reports the move again if the report was interrupted. For the writer's monitor; it usually costs
 /// nothing.

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What the agent keeps, and cannot use or cannot keep: it says what the operator can do."""
+import contextlib
 import os
 import re
 import signal
@@ -63,6 +64,35 @@ class ARecordThatPromisesASecondCopy(Replication):
         wait_until(lambda: not commit.is_alive(), "the commit has returned")
         self.assertEqual(self.rows(self.m1), 1)
         self.assertEqual([self.m1.value(f"@@rpl_semi_sync_master_{name}") for name in ("enabled", "timeout")], [1, 100])
+
+
+class AWriterThatIsPromotedAgain(Replication):
+    """After a change of a parameter Pacemaker can forget that the server is promoted."""
+
+    names = ("m1", "m2")
+
+    def text_of(self, path):
+        with contextlib.suppress(FileNotFoundError), open(self.m1.root(path), encoding="utf-8") as file:
+            return file.read()
+        return ""
+
+    def promote_with(self, durability):
+        """Returns the durability that the new term promises. The first term has promised "available"."""
+        self.promote(self.m1, peers="m2", durability=durability)
+        return re.findall(r"move=\d+;writer=m1;[^ ]*?durability=(\w+)", self.text_of("/run/cluster-calls"))[-1]
+
+    def test_promises_no_second_copy_before_its_commits_wait_for_one(self):
+        self.assertEqual(self.promote_with("lossless"), "available")
+
+    def test_keeps_the_promise_that_it_has_given(self):
+        self.do(self.m1, "demote")
+        self.assertEqual([self.promote_with("lossless") for _ in range(2)], ["lossless", "lossless"])
+
+    def test_has_had_no_failover(self):
+        self.promote_with("available")
+        move = wait_until(lambda: re.search(r"kind=(\w+).* from=m1 to=m1", self.text_of("/var/lib/mmm-ha/mysql-mysql.history")),
+                          "the history has the promotion")
+        self.assertEqual(move[1], "planned")
 
 
 class AWriterThatWasRelieved(Replication):
