@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/server/preflight_data.h"
+#include "lib/model/server/variable_table.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
@@ -123,14 +124,20 @@ bool seems_in_use(const model::PreflightHost& host)
                 host.settings->tables.value_or(std::vector<std::string>()), is_table));
 }
 
-/// The links, the data and the keys are the matter of "mmm_config apply", which sees all hosts.
+/// The links, the data, the keys and unequal settings are the matter of "mmm_config apply", which
+/// sees all hosts as they will be after their restarts.
 void foresee_take_over(model::PreflightHost& self, std::vector<model::PreflightHost>& peers)
 {
     self.facts->link.reset();
     for (auto& peer : peers) {
         if (peer.settings) {
             peer.settings->tables.reset();
-            peer.settings->variables.erase("auto_increment_offset");
+            auto& variables = peer.settings->variables;
+            variables.erase("auto_increment_offset");
+            for (const auto& name :
+                 model::differing_variables(self.settings->variables, variables)) {
+                variables.erase(name);
+            }
         }
     }
 }
@@ -170,10 +177,10 @@ Result<Preflight::Findings> AgentPreflight::look(
                              std::vector<model::PreflightHost>& peers,
                              model::PreflightSetup& setup) {
         foresee_copies(self, peers, joining);
+        self.settings->variables = with_settings(self.settings->variables, outlook.settings);
         if (may_take_over && (seems_in_use(self) || std::ranges::any_of(peers, seems_in_use))) {
             foresee_take_over(self, peers);
         }
-        self.settings->variables = with_settings(self.settings->variables, outlook.settings);
         if (outlook.waits_for_apply) {
             setup.enabled_units.clear();
         }

@@ -177,7 +177,8 @@ class AnInterruptedTakeOver(RunningSite):
         self.make_the_fencing_device()
         run = self.start_writes(ADDRESSES["M1"])
         for node in reversed(NODES):
-            self.run_on(node, "mmm_config", "host", "--yes", within=300)
+            status, told = self.told(node, "mmm_config", "host", "--yes")
+            self.assertEqual((status, "would get different settings" in told), (0, False), told)
             self.assert_it_works(run)
         for node in ("slave1", "M1"):
             self.shell(node, "systemctl restart mariadb")  # what a reboot does to the server
