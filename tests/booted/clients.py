@@ -38,9 +38,9 @@ def ask(address, expression):
 
 
 class Writes:
-    """Writes through the writer's address until stop(), and meanwhile looks whether two servers are writable."""
+    """Writes through an address until stop(), and meanwhile looks whether two servers are writable."""
 
-    def __init__(self, path, machines):
+    def __init__(self, path, machines, address=WRITER_ADDRESS):
         self._path = path
         self._machines = machines
         self._stop = threading.Event()
@@ -49,7 +49,7 @@ class Writes:
         self.samples = self.two_writers = 0
         pace = workload.Pace(RATE)
         self._threads = [threading.Thread(target=self._watch, daemon=True),
-                         *(PatientWorker({"host": WRITER_ADDRESS, **LOGIN}, run, pace, self.log, self._stop, 10) for _ in range(2))]
+                         *(PatientWorker({"host": address, **LOGIN}, run, pace, self.log, self._stop, 10) for _ in range(2))]
         for thread in self._threads:
             thread.start()
 

@@ -17,6 +17,7 @@ RECOVERY = (r"crash recovery rolled back", r"closed a stale connection from", r"
 POWER = (r"has lost its power, and may have lost received transactions", r"could not read master.info or relay-log.info", *RECOVERY)
 # By event of a scenario, the lines that the event makes true.
 TRUE_AFTER = {
+    "taken over": (r"semi-synchronous replication does not match the resource's parameters",),
     "killed": (r"the server \(pid \d+\) has ended: reporting the failure to the cluster",
                r"the server does not run", r"Server has gone away", *RECOVERY, *WITHOUT_REPLICA),
     "lost": (*POWER, *WITHOUT_REPLICA),

@@ -15,7 +15,7 @@ from faults.runs import Run
 from mmmlab.base import LabError, write_file
 
 from booted import clients, image, logs, network, sites
-from booted.scenarios import SCENARIOS
+from booted.scenarios import SCENARIOS, TAKE_OVER
 
 SERVER = "mariadb-10.11@machines"  # in the ledger
 KEPT = os.path.join(network.FOLDER, "logs")
@@ -61,7 +61,8 @@ def judge(site, scenario, writes, run):
 def play(site, scenario):
     since = time.time()
     run = Run(scenario.name, SERVER, 0, time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime()))
-    writes = clients.Writes(os.path.join(network.FOLDER, "writes.log"), site.hosts)
+    address = site.hosts[0].address if scenario is TAKE_OVER else network.WRITER_ADDRESS
+    writes = clients.Writes(os.path.join(network.FOLDER, "writes.log"), site.hosts, address)
     try:
         writes.wait_for_more(120)
         scenario.act(site, writes, site.writer())
@@ -91,8 +92,11 @@ def in_network(work):
 def bring_up(site):
     def boot_and_set_up():
         site.boot()
-        tell("typing README's commands")
-        site.make_cluster()
+        if site.three:
+            site.start_own_replication()
+        else:
+            tell("typing README's commands")
+            site.start_empty_cluster()
     sites.remove()
     site.make_disks(INSTALLED)
     network.create()
@@ -124,11 +128,13 @@ def run_all(options, chosen):
         state = file.read()
     for number, three in enumerate(dict.fromkeys(scenario.three for scenario in chosen)):
         site = sites.Site(three)
+        scenarios = [each for each in chosen if each.three == three and each is not TAKE_OVER]
         if options.resume and number == 0:
             in_network(site.recover)
         else:
             bring_up(site)
-        for scenario in (each for each in chosen if each.three == three):
+            scenarios = [TAKE_OVER, *scenarios] if three else scenarios
+        for scenario in scenarios:
             tell(scenario.name)
             runs.append(run := in_network(lambda site=site, scenario=scenario: play(site, scenario)))
             figures = "acknowledged {}, lost {}, seconds without writes {}".format(*counted(run))

@@ -78,6 +78,43 @@ def kill_server(machine):
     machine.type(f"kill -9 {pid_of_server(machine)}")
 
 
+def expect_server_of_systemd(machine):
+    group = machine.type(f"cat /proc/{pid_of_server(machine)}/cgroup").strip()
+    expect(group.endswith("/mariadb.service"), f"the server of {machine.name} is in {group}: only a site that was just taken over has systemd's")
+
+
+@scenario("taken over")
+def a_running_primary_is_taken_over(site, _writes, _writer):
+    """This makes the site of three, so it always comes first. The clients write to the primary's own address."""
+    in_use = site.hosts[:2]
+    servers = on_each(in_use, pid_of_server)
+    site.make_cluster()
+    expect(site.writer() is in_use[0], "the primary is not the writer")
+    expect(on_each(in_use, pid_of_server) == servers, "the take-over has restarted a server")
+    expect("failover" not in site.type(in_use[0], "mmm_control history"), "the history tells of a failover")
+
+
+TAKE_OVER = SCENARIOS[-1]
+
+
+@scenario()
+def a_writer_that_systemd_started_reboots(site, writes, writer):
+    """systemd must leave the server's stop to the cluster."""
+    expect_server_of_systemd(writer)
+    the_writer_reboots(site, writes, writer)
+
+
+@scenario("killed")
+def a_writer_that_systemd_started_is_killed(site, writes, writer):
+    """systemd must leave the server's start to the cluster."""
+    expect_server_of_systemd(writer)
+    kill_server(writer)
+    expect_move(site, writes, writer, "failover")
+    site.wait_for_servers([writer])
+    expect("mariadb.service" not in writer.type(f"cat /proc/{pid_of_server(writer)}/cgroup"), "systemd has started the server again")
+    site.type(writer, "systemctl reset-failed mariadb")  # as docs/migration.md says
+
+
 @scenario()
 def a_switchover(site, writes, writer):
     move_writer(site, writes, writer)

@@ -23,6 +23,9 @@ FAILURE_TIMEOUT = "20s"
 # On an emulated host that installs packages, an agent may need more than the 2 s that it keeps for its end.
 LONGER_MONITORS = ("""cibadmin --query --scope resources | sed '/name="monitor"/s/timeout="20s"/timeout="60s"/' | """
                    "cibadmin --replace --scope resources --xml-pipe")
+# What a DBA has set up before he hears of mmm-ha.
+OWN_SETTINGS = r"[mysqld]\nserver_id={}\nlog_bin\nlog_slave_updates\nbind_address=0.0.0.0\nread_only={}\n"
+OWN_REPLICATION = "CREATE USER pair IDENTIFIED BY 'pair'; GRANT REPLICATION SLAVE ON *.* TO pair"
 # Only the set-up needs pcsd, whose start is half of an emulated boot.
 WITHOUT_PCSD = 'systemctl disable --no-reload pcsd pcsd-ruby; systemctl stop pcsd pcsd-ruby; systemctl reset-failed "pcsd*"; sync'
 
@@ -98,6 +101,20 @@ class Site:
                   f"cipher=3 username=admin password=secret disable_timeout=false pcmk_host_list={host.name} pcmk_reboot_timeout=300s "
                   "op start timeout=120s monitor interval=1h timeout=120s"))
 
+    def start_own_replication(self):
+        """M1 is a primary and M2 its replica, both under Debian's unit. slave1 stays empty."""
+        primary, replica = self.hosts[:2]
+        on_each((primary, replica), lambda host: host.type(
+            f"printf '{OWN_SETTINGS.format(network.number_of(host.name), int(host is replica))}' >/etc/mysql/mariadb.conf.d/60-own.cnf; "
+            "systemctl restart mariadb"))
+        primary.type(f'mariadb -e "{OWN_REPLICATION}; {clients.ACCOUNT}"')
+        replica.type(f"mariadb -e \"CHANGE MASTER TO MASTER_HOST='{primary.address}', MASTER_USER='pair', MASTER_PASSWORD='pair', "
+                     "MASTER_USE_GTID=slave_pos; START SLAVE\"")
+
+    def start_empty_cluster(self):
+        self.make_cluster()
+        self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
+
     def make_cluster(self):
         """By README. For two servers it says to name the quorum device in the place of the slaves."""
         others = self.machines[1:]
@@ -114,7 +131,7 @@ class Site:
                 command = step.command.replace("mmm_config new", f"mmm_config new {TIMING}")
                 pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", command)
                 self.type_again_if_told(self[step.host], command if self.three else pair)
-        self[self.wait_until_online()].type(f'mariadb -e "{clients.ACCOUNT}"')
+        self.wait_until_online()
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
         self.hosts[0].type(f"crm_resource --resource mysql --meta --set-parameter failure-timeout --parameter-value {FAILURE_TIMEOUT}")
