@@ -90,7 +90,7 @@ MySQL-MMM's options are accepted too. Run the command on the host to rebuild, an
 # FILES
 
 /var/lib/mmm-ha/archive
-	The end of the binary log of a quarantined host, with the transactions that only that host had.
+	The end of the binary log of a quarantined host, or of a former writer that has not replicated since, with the transactions that only that host had.
 
 # EXAMPLE
 

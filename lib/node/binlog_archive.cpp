@@ -76,6 +76,13 @@ std::optional<std::string> crashed_log_file(const std::string& resource)
                : std::optional(files.back().string());
 }
 
+bool has_log_of_last_term(const std::string& resource)
+{
+    const auto term = read_host_notes(resource).value_or({}).term;
+    const auto files = term.is_last ? files_of(term.log) : std::vector<fs::path>{};
+    return !files.empty() && size_of(files.back());
+}
+
 bool is_log_of_mysql(const std::string& file)
 {
     bool is_mysql = false;

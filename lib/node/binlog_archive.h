@@ -20,6 +20,10 @@ namespace mmm::mysql {
 /// Returns the last binlog file if the local server crashed after it was the writer.
 std::optional<std::string> crashed_log_file(const std::string& resource);
 
+/// True if the host was the writer, has followed nobody since, and still has its binary log. It is
+/// then unknown whether the next writer has all its transactions.
+bool has_log_of_last_term(const std::string& resource);
+
 bool is_log_of_mysql(const std::string& file);
 
 /// model::end_to_roll_back() for a file. Empty if the writer's GTID set is unknown.

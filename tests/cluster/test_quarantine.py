@@ -127,6 +127,17 @@ class AQuarantinedHost(ChoreTest):
         self.assertEqual([each["verdict"] for each in self.verdicts("--with-kept", "--login", LOGIN)], ["free", "free"])
 
     @in_the_long_run
+    def test_keeps_its_transactions_in_a_rebuild_before_its_server_is_back(self):
+        self.sql("M1", "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
+        self.run_on("M1", "crm_resource", "--resource", "mysql", "--meta", "--set-parameter", "failure-timeout", "--parameter-value", "1h")
+        self.wait("settled")
+        self.lose_with_the_writer("CREATE TABLE app.only_on_m1 (id INT)")
+        self.wait("settled")
+        self.run_on("M1", "mmm_clone", "M1", within=400)
+        self.wait_until_whole()
+        self.assertRegex(self.run_on("M1", "sh", "-c", "grep -rl only_on_m1 /var/lib/mmm-ha; true"), "^/var/lib/mmm-ha/archive/tail-")
+
+    @in_the_long_run
     def test_becomes_the_writer_when_its_quarantine_is_ended(self):
         self.sql("M1", "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
         self.wait("settled")

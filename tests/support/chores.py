@@ -77,8 +77,8 @@ class ChoreTest(ClusterTest):
     def write_login(self, node):
         self.put(node, LOGIN, f"[client]\nuser = app\npassword = \"{self.passwords()['app']}\"\n")
 
-    def strand(self, statements):
-        """The writer M1 commits these alone and dies. M2 takes over, and M1 comes back quarantined."""
+    def lose_with_the_writer(self, statements):
+        """The writer M1 commits these alone and dies. M2 takes over."""
         self.cut_replication("M1", "M2", "slave1")
         self.sql("M1", statements)
         if "MariaDB" in self.sql("M1", "SELECT VERSION()"):
@@ -86,7 +86,11 @@ class ChoreTest(ClusterTest):
         lab("mysqld", "M1", "kill")
         self.wait("writer=M2")
         self.heal_replication("M1")
-        self.wait_for("the quarantine", lambda: "is quarantined" in self.control("M2", "why", "M1"), 90)
+
+    def strand(self, statements):
+        """M1 then comes back quarantined."""
+        self.lose_with_the_writer(statements)
+        self.wait_for("the quarantine", lambda: "is quarantined: " in self.control("M2", "why", "M1"), 90)
 
     def description(self):
         return self.run_on("M1", "cat", DESCRIPTION)

@@ -50,8 +50,11 @@ Result<> DataReplacement::give_up_old_data()
         return {};
     }
     RETURN_IF_ERROR(order_.check());
-    has_own_transactions_ =
-        order_.has_data && mysql::read_agent_state(order_.database).role.quarantine;
+    const bool is_quarantined =
+        mysql::read_agent_state(order_.database).role.quarantine.has_value();
+    const bool is_unchecked =
+        order_.new_data == NewData::follows_writer && mysql::has_log_of_last_term(order_.database);
+    has_own_transactions_ = order_.has_data && (is_quarantined || is_unchecked);
     if (auto kept = has_own_transactions_ ? keep_own_transactions() : Result<>(); !kept) {
         if (order_.old_data_directory.empty()) {
             return kept;
@@ -103,7 +106,7 @@ Result<> DataReplacement::keep_own_transactions() const
     if (files->binary_log.empty()) {
         return Error{
             Errc::refused,
-            "this host is quarantined and may have transactions that nobody else has, but its "
+            "this host may have transactions that nobody else has, but its "
             "option file names no binary log from which to save them"};
     }
     const auto log = std::filesystem::path(order_.server.datadir) / files->binary_log;

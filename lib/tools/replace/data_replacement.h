@@ -82,7 +82,8 @@ private:
     ReplacementOrder order_;
     std::uint64_t last_term_; ///< in which the host was the writer, when this began
     bool is_given_up_ = false;
-    bool has_own_transactions_ = false; ///< the host is quarantined
+    /// The host is quarantined, or was the writer and has not been compared with the next one.
+    bool has_own_transactions_ = false;
     bool keeps_old_data_ = false;
 };
 
