@@ -134,6 +134,7 @@ void list_watch_fields(auto& table, auto& state)
     table.field_if_set("clients.commit_wait", state.clients.commit_wait);
     table.field_if_set("clients.hung_server", state.clients.hung_server);
     table.field("busy_since_ms", state.busy_since_ms);
+    table.field_if_set("is_stopping", state.is_stopping);
     table.field("report.daemons", state.report_check.daemons);
     table.field("report.changed_ms", state.report_check.changed_ms);
     table.field("report.asked_ms", state.report_check.asked_ms);

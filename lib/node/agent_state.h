@@ -260,6 +260,8 @@ struct AgentState {
     ClientView clients;
     /// Since when the server has been too busy for every monitor, in uptime; 0 if it has answered.
     std::int64_t busy_since_ms = 0;
+    /// True from a stop's report of HARD_OFFLINE until the end of that stop.
+    bool is_stopping = false;
     /// The warnings from the last check of the other site: model::encode_doubts().
     std::string site_doubts;
     /// The same from the tries of what clients do (mond/trying_client.h).

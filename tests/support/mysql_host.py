@@ -51,6 +51,7 @@ case "$*" in
 *--node=m1*--name=mmm-writer-mysql*--query*) ! test -e /run/slow-record || sleep 6; cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
+*--name=master-mysql*--delete*) while test -e /run/slow-score; do sleep 0.05; done ;;
 *=HARD_OFFLINE*) ! rm /run/slow-once 2>/dev/null || exec sleep 60 ;;
 esac
 exit 0

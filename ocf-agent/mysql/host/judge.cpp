@@ -22,6 +22,7 @@
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
+#include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/server_work.h"
 
 #include <sys/stat.h>
@@ -212,6 +213,13 @@ void judge_look(
     model::HostJudgement judgement;
     bool is_first_look = false;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
+        // The background work of an earlier action may still find the server running, and would
+        // leave a stopped host ONLINE. A start or a monitor shows that the stop was broken off.
+        const auto& action = call.environment.action;
+        state.is_stopping = state.is_stopping && action != "start" && action != "monitor";
+        if (state.is_stopping) {
+            return;
+        }
         is_first_look = answers.versions && state.versions.asked_at_ms == 0;
         state.versions = answers.versions.value_or(state.versions);
         state.difference = answers.difference;
@@ -292,12 +300,12 @@ void judge_server(
     if (answers.order.kind == model::AdminOrder::Kind::offline) {
         keep_still(call, server, facts);
     }
-    judge_look(
-        call,
-        settings,
-        inputs,
-        answers,
-        {&facts, {}, look_for_stalled_writes(settings, server, facts)});
+    const Look look{&facts, {}, look_for_stalled_writes(settings, server, facts)};
+    // If the server has died during this look, mmm_mond has taken its score away. The old facts
+    // would give the score back, and the cluster would move the role to a dead server.
+    if (find_server(settings)) {
+        judge_look(call, settings, inputs, answers, look);
+    }
 }
 
 void judge_kept_out(
@@ -352,6 +360,7 @@ void judge_stop(const ocf::Call& call, const Settings& settings, bool server_run
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         auto seen = observe_host(call, settings, state);
         seen.orderly_stop = server_runs;
+        state.is_stopping = true;
         judgement = model::judge_host(state.host, seen, settings.rules);
         state.host = judgement.memory;
         want(call, judgement, state);

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """mmm_mond beside a real server: what it tells the cluster, and what it does not; its life under the agent."""
+import concurrent.futures
 import contextlib
 import fcntl
 import os
@@ -48,6 +49,22 @@ class AServerThatDies(MondTest):
         calls = self.host.cluster_calls()
         score = next(i for i, call in enumerate(calls) if "--name=master-mysql --update-both=-1000000 --delay=0ms" in call)
         self.assertLess(score, calls.index(REPORT))
+
+    def test_gets_no_score_from_a_monitor_that_saw_it_alive(self):
+        self.host.parameters.update(masters="m1 m2")
+        self.started()
+        self.promote(self.host)
+        self.host.cluster_calls()
+        with open(self.host.root("/run/mysqld/mysqld.pid"), encoding="ascii") as file:
+            server = file.read().strip()  # the monitor may run the server's program, too
+        with open(self.host.root("/run/slow-record"), "w", encoding="utf-8"), concurrent.futures.ThreadPoolExecutor() as pool:
+            monitor = pool.submit(self.host.call, "monitor", meta={"interval": 2000, "role": "Promoted", "promotable": "true"})
+            wait_until(lambda: self.host.has_called("--name=mmm-writer-mysql"), "the monitor waits for the cluster")
+            self.host.run("sh", "-c", f"kill -KILL {server}")
+            wait_until(lambda: self.host.has_called("--name=master-mysql --update-both=-1000000"), "the score is taken away")
+            self.assertFalse(monitor.done())
+        scores = re.findall(r"--name=master-mysql --update-both=(\S+)", " ".join(self.host.cluster_calls()))
+        self.assertEqual(scores[-1], "-1000000", scores)
 
     def test_is_reported_again_when_it_was_started_anew(self):
         daemon = self.started()
