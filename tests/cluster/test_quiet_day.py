@@ -55,13 +55,20 @@ class QuietDay(ClusterTest):
     def switch_over(self):
         self.shell("M1", f"mmm_control --strict move_role writer {self.masters()[1]}")
 
+    def wait_for_reports(self, writer):
+        """After a break Corosync stands still for some seconds, and only then delivers the report that commits have waited."""
+        self.shell(writer, "attrd_updater --name after-the-break --update 1")
+        self.wait_for("Corosync to deliver", lambda: self.attribute(writer, "after-the-break"))
+        self.wait_for("the end of the wait", lambda: "since=" not in self.shell(writer, "attrd_updater --name mmm-waiting-mysql --query || true"))
+
     def break_the_network_shortly(self):
         """For less than Corosync's token. A pair's writer has no other replica, and its commits wait meanwhile."""
-        replica = self.masters()[1]
+        writer, replica = self.masters()
         with crowd(self, "requests", 4) as outcome:
             self.lab("net", replica, "cut")
             self.shell(replica, "sleep 2")
             self.lab("net", replica, "heal")
+            self.wait_for_reports(writer)
             wait_until_ok(self, replica)
         self.assertEqual((outcome["failed"], outcome["hanging"]), (0, 0), outcome)
 
@@ -212,7 +219,8 @@ class WithAVoter(WithAQuorumDevice):
 
 class WithoutGtid(WithAQuorumDevice):
     nodes = QuietDay.nodes
-    lab_arguments = ("--server", "mysql-5.7", "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1", *CALM)
+    lab_arguments = ("--server", "mysql-5.7", "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1",
+                     "--my-cnf", "slave_parallel_workers=0", *CALM)  # as `mmm_config host` leaves a server without GTID
 
 
 class WithAWrongClock(QuietDay):

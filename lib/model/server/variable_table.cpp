@@ -60,6 +60,12 @@ std::string_view other_variable(const SeenVariable& seen, std::string_view name)
     return found == seen.all.end() ? std::string_view() : found->second;
 }
 
+bool has_parallel_workers(const SeenVariable& seen)
+{
+    return whole_number(other_variable(seen, "slave_parallel_workers")) > 1 ||
+           whole_number(other_variable(seen, "replica_parallel_workers")) > 1;
+}
+
 bool is_mysql_server(const SeenVariable& seen)
 {
     return seen.series && seen.series->family == ServerFamily::mysql;
@@ -153,6 +159,10 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
 
     {"slave_net_timeout", warned, "a replica needs this many seconds to notice that its source is gone",
      [](const SeenVariable& seen) { return whole_number(seen.value) > 10; }, "above 10", "set {}=4 in my.cnf"},
+    {"slave_preserve_commit_order", warned,
+     "the hosts log transactions in different orders, so without GTID a slave may need mmm_clone after a move of the writer",
+     [](const SeenVariable& seen) { return is_off(seen) && other_variable(seen, "gtid_mode") == "OFF" && has_parallel_workers(seen); },
+     "OFF, with parallel workers and without GTIDs", "set slave_parallel_workers=0 in my.cnf"},
     {"bind_address", warned, "the server does not answer at the writer and reader addresses that this host gets",
      [](const SeenVariable& seen) { return is_set(seen) && seen.value != "*" && seen.value != "0.0.0.0" && seen.value != "::"; },
      "one address", "set {}=* in my.cnf"},
@@ -241,7 +251,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      "replication_optimize_for_static_plugin_config replication_sender_observe_commit_only",
      harmless, "speed and memory of the binary log"},
     {"slave_parallel_threads slave_parallel_mode slave_parallel_type slave_parallel_max_queued slave_domain_parallel_threads "
-     "slave_pending_jobs_size_max slave_preserve_commit_order slave_checkpoint_group slave_checkpoint_period "
+     "slave_pending_jobs_size_max slave_checkpoint_group slave_checkpoint_period "
      "slave_allow_batching slave_rows_search_algorithms slave_transaction_retry_errors slave_transaction_retry_interval "
      "slave_abort_blocking_timeout slave_compressed_protocol innodb_replication_delay rpl_stop_slave_timeout "
      "replica_allow_higher_version_source",

@@ -480,6 +480,23 @@ TEST(AMysqlHost, NeedsAPlaceThatOutlastsACrashOnlyWithoutGtid)
     }
 }
 
+TEST(AMysqlHost, WithoutGtidIsWarnedOfWorkersThatChangeTheOrderOfCommits)
+{
+    const auto warnings = [](const char* gtid_mode, const char* workers, const char* keeps_order) {
+        auto set = mysql_set(gtid_mode);
+        set.set("replica_parallel_workers", workers);
+        set.set("replica_preserve_commit_order", keeps_order);
+        return std::ranges::count_if(told(set, {}), [](const Fault& fault) {
+            return fault.is_warning && fault.text.starts_with("replica_preserve_commit_order");
+        });
+    };
+
+    EXPECT_EQ(warnings("OFF", "4", "OFF"), 1);
+    EXPECT_EQ(warnings("OFF", "4", "ON"), 0);
+    EXPECT_EQ(warnings("OFF", "1", "OFF"), 0);
+    EXPECT_EQ(warnings("ON", "4", "OFF"), 0);
+}
+
 TEST(AMysqlHost, IsNotFineWhereNothingCouldBeRead)
 {
     auto set = mysql_set("ON");
