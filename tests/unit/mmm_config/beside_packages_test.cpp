@@ -155,6 +155,7 @@ TEST(TheNextStart, ChangesNothingThatIsOnlySpeltOtherwiseOrIsOurs)
         {{"bind_address", "127.0.0.1"},
          {"innodb_buffer_pool_size", "1073741824"},
          {"local_infile", "OFF"},
+         {"log_bin_index", "/var/log/my.logs/mysql-bin.index"},
          {"log_error", "./db1.err"},
          {"long_query_time", "2.000000"},
          {"max_connections", "900"},
@@ -174,6 +175,7 @@ TEST(TheNextStart, ChangesNothingThatIsOnlySpeltOtherwiseOrIsOurs)
     const auto files = model::parse_server_options(
         "heading\n--innodb-buffer-pool-size=1G --skip-local-infile --log-error --long_query_time=2 "
         "--max_connections=100 --optimizer_switch=mrr=off --slave_compressed_protocol=1 "
+        "--log_bin_index=/var/log/my.logs/mysql-bin.log.index "
         "--sql_mode=traditional --default-time-zone=+08:00 --tmpdir=/var/run/mysqld/ \n");
 
     EXPECT_THAT(changes_at_next_start(running, files, "[mysqld]\nbind_address = *\n"), IsEmpty());

@@ -80,8 +80,11 @@ bool is_in_force(std::string_view option, std::string_view variable)
         return true;
     }
     if (now.find('/') != std::string::npos) {
-        const auto path =
+        auto path =
             trim(std::string_view(wanted).substr(wanted.starts_with("/var/run/") ? 4 : 0), "./");
+        if (now.ends_with(".index")) { // MySQL shows "bin.log.index" as "bin.index"
+            path = path.substr(0, path.find('.', path.rfind('/') + 1));
+        }
         return !path.empty() && now.find(path) != std::string::npos;
     }
     const auto asked = split(wanted, ", ");
