@@ -132,14 +132,15 @@ class TheHostsData(ChoreTest):
         reading = "SELECT COUNT(*) AS n%"
         self.sql(self.main, "CREATE TABLE app.heap SELECT 1 AS i")
         self.assert_equal()
-        start("mysql", "-e", "LOCK TABLES app.heap WRITE; DO SLEEP(25)")
-        self.wait_for("the lock", lambda: sessions("DO SLEEP%"))
+        for statement in ("SELECT SLEEP(25) FROM app.heap", "FLUSH LOCAL TABLES app.heap"):  # super_read_only forbids LOCK TABLES
+            start("mysql", "-e", statement)
+            self.wait_for(statement, lambda statement=statement: sessions(statement))
         comparing = start("mmm_control", "compare", "--tables", "app.heap")
         self.wait_for("the statement", lambda: sessions(reading))
         self.run_on("slave1", "sh", "-c", "kill -INT $(pgrep -x mmm_control)")
         self.assertIn("the comparison was interrupted", comparing.communicate()[0])
         self.wait_for("the statement to end", lambda: not sessions(reading))
-        self.assertTrue(sessions("DO SLEEP%"))
+        self.assertTrue(sessions("SELECT SLEEP%"))
         self.assertIn("\nOK: ", self.control("slave1", "compare", "--tables", "app.heap"))
         self.sql(self.main, "DROP TABLE app.heap")
 

@@ -92,6 +92,7 @@ systemctl enable mariadb.socket
                 self.assertIn(f"{node} is ready", told)
             self.wait_until_whole()
             for node, source in ((writer, other), (other, writer), ("slave1", writer)):  # they log in anew
+                self.assert_replicates(node, source)  # after a failover the writer gets its link up to 10 s later
                 self.sql(node, "STOP SLAVE; START SLAVE")
                 self.assert_replicates(node, source)
             self.run_on("M1", "mmm_control", "move_role", "writer", "M1")

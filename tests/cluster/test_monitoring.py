@@ -96,6 +96,7 @@ class Monitoring(Watched):
         self.start_snmpd(other)
         self.wait_for_value(other, "mmmClusterWriter.0", f"STRING: {other}")
 
+        self.forget_traps()  # a new alert also tells of a state that is less than a minute old, such as the lab's first ONLINE
         lab("mysqld", writer, "start")
         self.wait(f"state={writer}:ONLINE")
         self.wait_for_one("mmmHostStateChanged", f"mmmEventHost.0 = STRING: {writer}", "mmmEventState.0 = INTEGER: online(1)")

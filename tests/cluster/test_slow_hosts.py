@@ -98,7 +98,7 @@ class SlowHosts(ClusterTest):
 
     def test_a_server_that_cannot_start_is_tried_rarely_and_soon_after_its_repair(self):
         def failures():
-            return self.log_of("slave1").count("could not start the server")
+            return self.log_of("slave1").count("ERROR: could not start the server")  # not Pacemaker's echoes
 
         options = self.run_on("slave1", "cat", "/etc/mysql/my.cnf")
         self.run_on("slave1", "sh", "-c", r"printf '[mysqld]\nno_such_option\n' >>/etc/mysql/my.cnf")

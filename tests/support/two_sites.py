@@ -35,10 +35,17 @@ class Site(LabCluster):
     def writer(self):
         return self.wait_for(f"a writer in {self.lab_name}", self.open_hosts, 60)[0]
 
+    def all_replicate_from(self, address):
+        """After a refused promotion the other hosts replicate through its candidate for some seconds."""
+        with contextlib.suppress(LabError):
+            return all(address in self.sql(node, "SHOW SLAVE STATUS").split("\t")[1:2] for node in self.nodes)
+        return False
+
     def wait_until_standby_of(self, address):
         def follows():
             shown = self.show()
-            return f"# Standby of {address}:3306" in shown and shown.count("/ONLINE") == shown.count(" s behind") == len(self.nodes)
+            return (f"# Standby of {address}:3306" in shown and shown.count("/ONLINE") == shown.count(" s behind") == len(self.nodes)
+                    and self.all_replicate_from(address))
         try:
             self.wait_for(f"a standby of {address}", follows, 90)
         except LabError as error:

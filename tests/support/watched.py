@@ -19,6 +19,7 @@ SNMPD = ("master agentx\nagentXSocket /run/agentx/master\nagentXPerms 0660 0755 
 
 
 class Watched(ClusterTest):
+    old_traps = 0
     lab_arguments = ("--durability", "lossless")
     off = ()
 
@@ -94,10 +95,16 @@ class Watched(ClusterTest):
             self.write_file(node, EVENTS, "", "660")
             self.run_on(node, "mmm_config", "alerts", "--yes")
 
+    def all_traps(self):
+        with open(self.traps, encoding="utf-8", errors="replace") as file:
+            return [line for line in file if line.startswith("TRAP ")]
+
+    def forget_traps(self):
+        self.old_traps = len(self.all_traps())
+
     def received(self, name, *parts, secure=False):
         """Those of that name that say all of this; each is sent to both recipients."""
-        with open(self.traps, encoding="utf-8", errors="replace") as file:
-            lines = [line for line in file if line.startswith("TRAP ")]
+        lines = self.all_traps()[self.old_traps:]
         return [line for line in lines if f"MMM-HA-MIB::{name}\t" in line + "\t" and all(part in line for part in parts)
                 and ("INFORM" in line) == secure]
 
