@@ -38,6 +38,8 @@ class TheDebianPackages(Packages):
         self.assertEqual(len(changes), 1, changes)
         said = run(["lintian", "--allow-root", "--show-overrides", "-EvIL", "+pedantic", *changes]).splitlines()
         found = [line for line in said if line[:2] not in ("N:", "O:")]
+        # GCC copies "did not finish" in two pieces that overlap, and stores them side by side.
+        found = [line for line in found if ": spelling-error-in-binary nott not " not in line]
         if packages.STAGED:
             found = [line for line in found if ": hardening-no-" not in line]
         self.assertFalse(found, "\n".join(found))
