@@ -226,11 +226,12 @@ class AMonitor(OneHost):
         open(self.host.root("/run/slow-once"), "w", encoding="utf-8").close()
         self.host.cluster_calls()
         self.do(self.host, "stop")
-        calls = []
 
         def is_told_twice():
-            calls.extend(call for call in self.host.cluster_calls() if "=HARD_OFFLINE" in call)
-            return len(calls) > 1
+            """Not by cluster_calls(), which can lose a call."""
+            with contextlib.suppress(FileNotFoundError), open(self.host.root("/run/cluster-calls"), encoding="utf-8") as file:
+                return file.read().count("=HARD_OFFLINE") > 1
+            return False
 
         wait_until(is_told_twice, "a second report that the server is down")
 
