@@ -56,10 +56,11 @@ class QuietDay(ClusterTest):
         self.shell("M1", f"mmm_control --strict move_role writer {self.masters()[1]}")
 
     def wait_for_reports(self, writer):
-        """After a break Corosync stands still for some seconds, and only then delivers the report that commits have waited."""
+        """After a break Corosync stands still for some seconds, and then reports that commits have waited."""
         self.shell(writer, "attrd_updater --name after-the-break --update 1")
         self.wait_for("Corosync to deliver", lambda: self.attribute(writer, "after-the-break"))
-        self.wait_for("the end of the wait", lambda: "since=" not in self.shell(writer, "attrd_updater --name mmm-waiting-mysql --query || true"))
+        query = "attrd_updater --name mmm-waiting-mysql --query || true"
+        self.wait_for("the end of the wait", lambda: "since=" not in self.shell(writer, query))
 
     def break_the_network_shortly(self):
         """For less than Corosync's token. A pair's writer has no other replica, and its commits wait meanwhile."""

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The agent stops a replica: the host is reported as down, and MariaDB kills no session on a source that has restarted."""
+"""The agent stops a replica: it is reported as down, and MariaDB kills no session on a source that has restarted."""
 import concurrent.futures
 import contextlib
 import os
@@ -18,14 +18,16 @@ class AStoppedHost(Replication):
         def state():
             return self.m2.state()["wanted.mmm-state-mysql"]
         self.monitor(self.m2)
-        with open(self.m2.root("/run/slow-score"), "w", encoding="utf-8"), concurrent.futures.ThreadPoolExecutor() as pool:
+        slow_score = self.m2.root("/run/slow-score")
+        with open(slow_score, "w", encoding="utf-8"), concurrent.futures.ThreadPoolExecutor() as pool:
             stop = pool.submit(self.do, self.m2, "stop")
             wait_until(lambda: state() == "HARD_OFFLINE", "the stop has reported")
             self.m2.cluster_calls()
-            self.do(self.m2, "notify", meta={"notify_type": "pre", "notify_operation": "promote"}, lists={"promote": "m1"})
+            self.do(self.m2, "notify", meta={"notify_type": "pre", "notify_operation": "promote"},
+                    lists={"promote": "m1"})
             self.told_of_writer(self.m2, "m1")
-            wait_until(lambda: self.m2.has_called("--name=mmm-move-mysql"), "the host has followed, and asks for the move")
-            os.unlink(self.m2.root("/run/slow-score"))
+            wait_until(lambda: self.m2.has_called("--name=mmm-move-mysql"), "the host has followed m1")
+            os.unlink(slow_score)
         stop.result()
         self.assertEqual(state(), "HARD_OFFLINE")
 
