@@ -108,6 +108,7 @@ parse_link(const Rows& rows, std::size_t row, const model::MariadbPosition& left
     link.lag_seconds = parse_number<std::int64_t>(rows.text(row, "Seconds_Behind_Master"));
     const auto using_gtid = rows.text(row, "Using_Gtid");
     link.uses_gtid = !using_gtid.empty() && using_gtid != "No";
+    link.has_limit = rows.text(row, "Until_Condition") == "Gtid" && !link.stands_still();
     link.tls = parse_tls(rows, row, "Master");
     // A relay log that has not heard from its source is one file with a head of some 256 bytes.
     constexpr std::uint64_t two_heads = 500;

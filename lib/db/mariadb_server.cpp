@@ -101,7 +101,15 @@ public:
 
     Result<> start_applier() override;
     Result<> apply_relay_log(const model::LogPlace& from) override;
-    Result<> start_replication(Receipt receipt) override;
+
+    Result<> start_replication(Receipt receipt) override { return start_threads(receipt, ""); }
+
+    Result<> start_limited_replication(const std::string& limit) override
+    {
+        return start_threads(
+            Receipt::silent, cat(" UNTIL master_gtid_pos=", connection().quoted(limit)));
+    }
+
     Result<> stop_replication() override;
     Result<> stop_receiver() override;
     Result<> forget_source() override;
@@ -111,6 +119,7 @@ public:
     Result<bool> wait_until_place_applied(const model::LogPlace& place, Deadline deadline) override;
 
 private:
+    Result<> start_threads(Receipt receipt, const std::string& until);
     Result<bool>
     wait_for_slice(const model::Transactions& transactions, std::chrono::milliseconds slice);
     Result<bool> is_applying();
@@ -292,7 +301,7 @@ Result<> MariadbServer::apply_relay_log(const model::LogPlace& from)
     return connection().execute(cat("START SLAVE SQL_THREAD", until_tear(connection(), from)));
 }
 
-Result<> MariadbServer::start_replication(Receipt receipt)
+Result<> MariadbServer::start_threads(Receipt receipt, const std::string& until)
 {
     // The server would start it whenever that is through, and drop its relay log then. By that time
     // the source may be lost, and nobody else may have what was received.
@@ -311,7 +320,7 @@ Result<> MariadbServer::start_replication(Receipt receipt)
             .error()
             .during("setting semi-sync acknowledgements on the replica");
     }
-    return connection().execute("START SLAVE");
+    return connection().execute(cat("START SLAVE", until));
 }
 
 Result<> MariadbServer::stop_replication()

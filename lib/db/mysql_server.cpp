@@ -104,6 +104,11 @@ public:
 
     Result<> start_replication(Receipt receipt) override;
 
+    Result<> start_limited_replication(const std::string& /*limit*/) override
+    {
+        return Error{Errc::unsupported, "MySQL has no GTID domains"};
+    }
+
     Result<> stop_replication() override
     {
         auto given_up = give_up_cut_transaction(connection(), dialect_);

@@ -226,6 +226,10 @@ public:
     /// Starts both threads. With Receipt::acknowledged the receiver sends semi-sync
     /// acknowledgements, if the server supports them.
     virtual Result<> start_replication(Receipt receipt) = 0;
+    /// Starts both threads for the GTID domains in `limit`, each up to its number there. The
+    /// receiver sends no acknowledgements, as these would also cover what the source has left out.
+    /// Errors: unsupported on MySQL.
+    virtual Result<> start_limited_replication(const std::string& limit) = 0;
     virtual Result<> stop_replication() = 0;
 
     /// The applier goes on with what has been received.

@@ -49,6 +49,16 @@ bool only_reads(std::string_view statement)
            word == "rollback" || word == "begin" || word == "start";
 }
 
+/// A SELECT can call a function that writes, and then commits like any other statement.
+bool may_be_committing(const Rows& sessions, std::size_t row)
+{
+    const auto statement = to_lower(trim(sessions.text(row, "Info")));
+    const auto state = to_lower(sessions.text(row, "State"));
+    const bool reads = statement.starts_with("select") || statement.starts_with("show");
+    return runs_statement(sessions, row) && (!reads || state == "commit" || state == "query end" ||
+                                             state.find("semi-sync") != std::string::npos);
+}
+
 bool is_local_host(std::string_view host)
 {
     return host == "localhost" || host == "::1" || host.starts_with("127.");
@@ -152,7 +162,8 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
                  .is_local = is_local_host(host_of_session(sessions, row)),
                  .host = host_of_session(sessions, row),
                  .port = parse_number<std::uint16_t>(host.substr(host.rfind(':') + 1)).value_or(0),
-                 .running = runs_statement(sessions, row) ? std::optional(time) : std::nullopt});
+                 .running = runs_statement(sessions, row) ? std::optional(time) : std::nullopt,
+                 .may_be_committing = may_be_committing(sessions, row)});
         }
     }
     for (auto& client : clients) {

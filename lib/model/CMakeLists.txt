@@ -18,8 +18,8 @@ mmm_library(mmm_model
     writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp
     writer/writer_plans.cpp writer/killed_commits.cpp
     following/chores.cpp following/follow_by_gtid.cpp following/follow_source.cpp following/following.cpp following/hold_up.cpp
-    following/place_links.cpp following/place_plans.cpp following/repair.cpp following/stopped_replicas.cpp
-    promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/decide.cpp promotion/late_records.cpp
+    following/place_links.cpp following/place_plans.cpp following/repair.cpp following/ring_limit.cpp following/stopped_replicas.cpp
+    promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/change_to_lossless.cpp promotion/decide.cpp promotion/late_records.cpp
     promotion/last_term.cpp promotion/obstacles.cpp promotion/proof.cpp promotion/verdict.cpp promotion/witnesses.cpp
     cluster/cluster_fencing.cpp cluster/cluster_timing.cpp cluster/fence_devices.cpp
     cluster/host_list.cpp cluster/mmm_view.cpp cluster/setting_advice.cpp cluster/watchdog.cpp

@@ -35,6 +35,15 @@ std::string hold_rules(const Hold& hold)
                 "add element", table, "held { ", held, " timeout ", hold.lifetime.count(), "s }\n");
         }
     }
+    if (!hold.on_exempt.empty()) {
+        const auto ports = port_set(hold.on_exempt);
+        rules += cat(out, "tcp sport @held tcp dport ", ports, " tcp flags & rst == 0 drop\n");
+        if (!hold.only) {
+            const auto statement =
+                cat(in, "tcp dport @held tcp sport ", ports, " tcp flags & psh == psh ");
+            rules += cat(statement, "add @senders { tcp sport }\n", statement, "drop\n");
+        }
+    }
     rules += address_rules(in, "saddr", hold.exempt, "accept");
     rules += address_rules(out, "daddr", hold.exempt, "accept");
     if (hold.only) {

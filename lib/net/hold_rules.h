@@ -22,6 +22,8 @@ struct Hold {
     std::vector<IpAddress> exempt = {};
     /// If set, only the answers to these connections are held.
     std::optional<ClientPorts> only = std::nullopt;
+    /// The connections of applications on the exempt hosts, which are held all the same.
+    ClientPorts on_exempt = {};
 };
 
 /// Begins or renews a hold in both directions: no KILL gets in, and no OK gets out. A renewal keeps

@@ -70,7 +70,11 @@ void list_cached_fields(auto& table, auto& state)
         table.field("order_at_ms", state.order->at_ms);
     }
     table.field("differs", state.difference.differs);
-    table.field("differs_configuration", state.difference.configuration);
+    // Under a new name, so that the attributes are read again after an upgrade from 0.6.0.
+    table.field("data_configuration", state.difference.configuration);
+    table.field_if_set("data_doubt", state.difference.doubt);
+    table.field_if_set("comparisons", state.comparisons.tries);
+    table.field_if_set("compared_at_ms", state.comparisons.ended_at_ms);
     table.field("missed", state.missed.hosts);
     table.field("missed_at_ms", state.missed.at_ms);
     table.field("versions.older_series", state.versions.older_series);
@@ -103,6 +107,9 @@ void list_watch_fields(auto& table, auto& state)
     table.field("commits.stalled_since_ms", state.commits.stalled_since_ms);
     table.field_if_set("commits.was_large", state.commits.was_large);
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
+    table.field_if_set("alone.hosts", state.alone.hosts);
+    table.field_if_set("alone.counted_at_ms", state.alone.counted_at_ms);
+    table.field_if_set("alone.default_doubts", state.alone.default_doubts);
     table.field("alone.obstacle", state.alone.obstacle);
     table.field("alone.settled_commits", state.alone.settled_commits);
     table.field("alone.hold_doubts", state.alone.hold_doubts);
@@ -175,6 +182,10 @@ void list_state_fields(auto& table, auto& state)
     table.field("site_doubts", state.site_doubts);
     table.field_if_set("try_doubts", state.try_doubts);
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
+    if (table.has("ring_offer", state.ring_offer)) {
+        table.field("ring_offer", *state.ring_offer);
+    }
+    table.fields_with_prefix("ring_offer.", state.ring_offers);
     table.field("ring_tried_at_ms", state.ring_tried_at_ms);
     table.field("writer_sought_at_ms", state.writer_sought_at_ms);
     table.field("quarantine_compared_at_ms", state.quarantine_compared_at_ms);
@@ -284,6 +295,11 @@ Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".upkeep-lock"), deadline);
+}
+
+Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline)
+{
+    return FileLock::take(model::lock_or_socket(resource, ".compare-lock"), deadline);
 }
 
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)

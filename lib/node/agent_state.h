@@ -66,13 +66,22 @@ struct CachedOrder {
     bool operator==(const CachedOrder&) const = default;
 };
 
-/// Whether the cluster's configuration says that this host's data differs from the writer's.
+/// What the cluster's configuration says of this host's rows.
 struct CachedDifference {
     /// The configuration that was read; empty if its file cannot be seen.
     std::string configuration;
     bool differs = false;
+    std::string doubt = {}; ///< model::describe_doubt_of_data()
 
     bool operator==(const CachedDifference&) const = default;
+};
+
+/// The comparisons by which the cluster tries to clear this host (data_doubts.h).
+struct OwnComparisons {
+    unsigned tries = 0;
+    std::int64_t ended_at_ms = 0; ///< of uptime
+
+    bool operator==(const OwnComparisons&) const = default;
 };
 
 /// When this host last checked that the cluster still has its report (report_check.h).
@@ -184,6 +193,12 @@ struct AloneWatch {
     /// When this host last checked that the cluster has its confirmation of the parameter, in
     /// milliseconds of uptime; 0 if it has not confirmed.
     std::int64_t confirmed_at_ms = 0;
+    /// How many hosts can acknowledge commits, and the uptime at which they were counted.
+    std::size_t hosts = 0;
+    std::int64_t counted_at_ms = 0;
+    /// model::encode_doubts(). Set while the writer still commits as with durability=available,
+    /// although the default is lossless.
+    std::string default_doubts = {};
     /// Why the writer could not commit without a replica, as last logged.
     std::string obstacle = {};
     /// model::KilledCommits::settled()
@@ -229,6 +244,7 @@ struct AgentState {
     std::optional<CachedNeighbours> neighbours;
     std::optional<CachedOrder> order;
     CachedDifference difference;
+    OwnComparisons comparisons;
     std::optional<CachedReach> reach;
     MissedNeighbours missed;
     model::VersionStanding versions;
@@ -266,6 +282,10 @@ struct AgentState {
     std::string site_doubts;
     /// The same from the tries of what clients do (mond/trying_client.h).
     std::string try_doubts;
+    /// A read-only master's model::ring_offer(), as last told to the cluster.
+    std::optional<std::string> ring_offer;
+    /// On the writer: the offers with which its link was started.
+    Values ring_offers;
     /// When each task that puts load on another host was last tried, in milliseconds of uptime.
     std::int64_t ring_tried_at_ms = 0;
     std::int64_t writer_sought_at_ms = 0;
@@ -330,6 +350,9 @@ Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
 
 /// Held while reporting which masters this host does not reach.
 Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline);
+
+/// Held by the process that compares this host's data by itself.
+Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline);
 
 /// Held by the process that tests logins.
 Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);

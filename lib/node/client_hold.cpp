@@ -20,14 +20,10 @@ Result<> change_hold(const std::string& commands, Deadline deadline)
 
 } // namespace
 
-Result<> hold_clients(
-    unsigned port,
-    unsigned extra_port,
-    const std::vector<net::IpAddress>& exempt,
-    const std::optional<net::ClientPorts>& only,
-    Deadline deadline)
+Result<> hold_clients(net::Hold hold, Deadline deadline)
 {
-    return change_hold(net::hold_rules({port, extra_port, hold_lifetime, exempt, only}), deadline);
+    hold.lifetime = hold_lifetime;
+    return change_hold(net::hold_rules(hold), deadline);
 }
 
 void reset_held_senders(unsigned port, Deadline deadline)

@@ -8,6 +8,7 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
 #include "lib/net/gate_rules.h"
+#include "lib/net/hold_rules.h"
 
 #include <chrono>
 #include <optional>
@@ -18,15 +19,8 @@ namespace mmm::mysql {
 /// The kernel ends a hold after this time, so a killed process cannot lock the clients out.
 constexpr std::chrono::seconds hold_lifetime{10};
 
-/// Begins or renews the hold for all addresses but `exempt`: of all connections, or `only` of some.
-/// It covers MariaDB's `extra_port` unless that is 0. Errors: missing_software, tool_failed,
-/// timeout.
-Result<> hold_clients(
-    unsigned port,
-    unsigned extra_port,
-    const std::vector<net::IpAddress>& exempt,
-    const std::optional<net::ClientPorts>& only,
-    Deadline deadline);
+/// Begins or renews the hold, for hold_lifetime. Errors: missing_software, tool_failed, timeout.
+Result<> hold_clients(net::Hold hold, Deadline deadline);
 
 /// TCP doubles its pause with each lost packet, so after a long hold a connection would stay silent
 /// for as long again. This resets those that have sent a statement in vain; call it during the

@@ -170,17 +170,16 @@ constexpr std::array parameters{
     },
     ocf::Parameter{
         .name = "durability",
-        .default_value = "available",
+        .default_value = "lossless",
         .shortdesc = "Whether to prefer no data loss or availability (lossless, available)",
         .longdesc =
             "lossless: a commit is acknowledged only when a replica has it (semi-synchronous "
             "replication, AFTER_SYNC, without a time-out), and a host is promoted only after "
-            "verifying that it has all committed transactions. Writes wait while no replica is "
-            "connected, so use three hosts or more, or set without_replica=continue. available: a "
-            "commit waits "
-            "acknowledgement_timeout for a "
-            "replica, then completes without one. The most advanced host is promoted, and "
-            "transactions that may be missing are reported.",
+            "verifying that it has all committed transactions. without_replica says what happens "
+            "while no replica is connected. available: a commit waits acknowledgement_timeout for "
+            "a replica, then completes without one. The most advanced host is promoted, and "
+            "transactions that may be missing are reported. Without this parameter, a writer that "
+            "already runs as with available changes to lossless once a replica has caught up.",
         .reloadable = true,
     },
     ocf::Parameter{
@@ -204,7 +203,8 @@ constexpr std::array parameters{
             "the cluster that it has no replica, and then commits without one. Until a replica has "
             "caught up, no other host is promoted without the writer's data, unless an operator "
             "accepts the loss. continue needs GTIDs, and takes effect when the agent of every host "
-            "has confirmed it. With durability=available the parameter has no effect.",
+            "has confirmed it. A cluster of two database hosts continues if neither this parameter "
+            "nor durability is set. With durability=available the parameter has no effect.",
         .reloadable = true,
     },
     ocf::Parameter{

@@ -50,6 +50,19 @@ model::StateRules read_state_rules(const ocf::Parameters& parameters)
     return rules;
 }
 
+void read_durability(const ocf::Parameters& parameters, Settings& settings)
+{
+    const auto if_given = [&](std::string_view name) {
+        return parameters.given(name) ? std::string_view(parameters.text(name)) : "";
+    };
+    const model::DurabilityParameters set{if_given("durability"), if_given("without_replica")};
+    settings.durability = set.wanted();
+    settings.is_durability_default = set.durability.empty();
+    settings.is_without_replica_default = set.without_replica.empty();
+    settings.continues_alone = set.continue_with(3);
+    settings.continues_in_pair = set.continue_with(2);
+}
+
 } // namespace
 
 bool Settings::is_master(std::string_view host) const
@@ -99,11 +112,7 @@ Settings settings_of(const ocf::Parameters& parameters)
     settings.drain_time = std::chrono::milliseconds(parameters.number("drain_timeout"));
     settings.kill_grace = std::chrono::seconds(parameters.number("max_kill_retries"));
     settings.lease = std::chrono::seconds(parameters.number("lease"));
-    settings.durability = model::parse_durability(parameters.text("durability"))
-                              .value_or(model::Durability::lossless);
-    settings.continues_alone = settings.durability == model::Durability::lossless &&
-                               model::parse_without_replica(parameters.text("without_replica")) ==
-                                   model::WithoutReplica::go_on;
+    read_durability(parameters, settings);
     settings.events = parameters.boolean("events");
     settings.rebuilds = parameters.text("rebuild") == "auto";
     settings.acknowledgement_timeout =

@@ -63,8 +63,14 @@ struct Settings {
     /// How long the writer stays writable without a sign of a quorate cluster; 0: for ever.
     std::chrono::seconds lease{10};
     model::Durability durability = model::Durability::available;
+    /// True if the parameter is not set. A cluster that has run with the earlier default then
+    /// changes over when that is safe (lib/model/promotion/change_to_lossless.h).
+    bool is_durability_default = false;
     /// True for durability=lossless with without_replica=continue.
     bool continues_alone = false;
+    /// The same for a cluster of two hosts, which also continues by default.
+    bool continues_in_pair = false;
+    bool is_without_replica_default = false;
     /// How long a commit waits for a replica with durability=available.
     std::chrono::milliseconds acknowledgement_timeout{1000};
     /// True if the writer runs the scheduled events.

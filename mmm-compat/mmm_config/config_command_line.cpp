@@ -149,8 +149,8 @@ private:
             .add(
                 "--durability",
                 &durability_,
-                "lossless or available; the default is lossless with three or more hosts, or with "
-                "two and a third vote")
+                "lossless (the default), or available, with which a failover can lose the last "
+                "commits; a value in the file that is replaced stays")
             .suggests_words({"lossless", "available"});
         added
             .add(

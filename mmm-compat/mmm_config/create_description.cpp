@@ -105,7 +105,7 @@ std::string decisions(const model::MmmConfig& config)
         lossless
             ? "durability lossless: a commit succeeds only when a second host has received it\n"
             : "durability available: writes continue without a replica, and a failover may lose "
-              "the last commits\n",
+              "the last commits; to lose none: --durability lossless\n",
         lossless && config.top.text("without_replica") == "continue"
             ? "without_replica continue: while the other host is down, writes continue without a "
               "replica, and there is no failover\n"
@@ -130,9 +130,10 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
     if (!config.top.given("durability")) {
         const auto chosen = suitable_durability(wish, config.hosts.size());
         own += cat("durability ", model::to_text(chosen.durability), "\n");
-        own += chosen.continues_alone && !config.top.given("without_replica")
-                   ? "without_replica continue\n"
-                   : "";
+        if (!config.top.given("without_replica") &&
+            (chosen.continues_alone || wish.without_replica)) {
+            own += chosen.continues_alone ? "without_replica continue\n" : "without_replica wait\n";
+        }
     }
     if (!config.top.given("rebuild") && !wish.rebuild.empty()) {
         own += rebuild_text(wish);
@@ -151,6 +152,17 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
         files.text);
 }
 
+/// What the file that is replaced says of durability stays, unless an option says otherwise.
+void keep_durability(NewCluster& wish, const model::MmmValues& before)
+{
+    if (!wish.durability && before.given("durability")) {
+        wish.durability = model::parse_durability(before.text("durability"));
+    }
+    if (before.given("without_replica")) {
+        wish.without_replica = model::parse_without_replica(before.text("without_replica"));
+    }
+}
+
 /// Fills in the name and the timing where neither the options nor `mmm` (MMM's files) have them. A
 /// cluster that is described or made already gets no new ones: its timing is the operator's, and
 /// its other hosts may have a version that refuses these directives.
@@ -163,6 +175,7 @@ void add_defaults(
 {
     const auto before =
         model::mmm_config_of(parsed(host.read(path).value_or(""), path).assignments);
+    keep_durability(wish, before.top);
     const auto corosync = cluster::parse_corosync_file(host.read(corosync_path).value_or(""));
     const bool is_known =
         !before.hosts.empty() ||
@@ -204,6 +217,10 @@ WantedText wanted_text(
     auto wish = command.cluster;
     if (!wish.masters.empty()) {
         add_defaults(wish, wish.masters.front(), {}, command.output, host);
+        if (auto choice = open_choice_of_durability(wish, wish.masters.size() + wish.slaves.size());
+            !choice.empty()) {
+            return {.faults = {std::move(choice)}};
+        }
         wish.places = lines_for_places(host);
         auto text = description_text(wish, passwords);
         auto faults = faults_of(text, command.output);
@@ -220,6 +237,11 @@ WantedText wanted_text(
     }
     if (const auto master = first_master_in(files.config)) {
         add_defaults(wish, *master, files.config.top, command.output, host);
+    }
+    wish.is_without_gtid = wish.is_without_gtid || files.config.top.text("gtid_mode") == "off";
+    if (auto choice = open_choice_of_durability(wish, files.config.hosts.size());
+        !choice.empty() && files.errors.empty() && !files.config.top.given("durability")) {
+        return {.faults = {std::move(choice)}};
     }
     wish.places = lines_for_places(host, files.config);
     auto text = description_of_mmm(files, passwords, wish);

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/durability.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
@@ -262,12 +263,16 @@ private:
     {
         const auto serving = std::ranges::count_if(
             config_.hosts, [&](const auto& host) { return runs_database(host.name(), false); });
-        const auto wanted = config_.top.given("durability") ? config_.top.text("durability") : "";
-        const auto without_replica = config_.top.given("without_replica")
-                                         ? config_.top.text("without_replica")
-                                         : parameter("without_replica");
-        return serving < 2 && (parameter("durability") == "lossless" || wanted == "lossless") &&
-               (without_replica != "continue" || parameter("without_replica") != "continue");
+        const auto wanted = [&](std::string_view name) {
+            return config_.top.given(name) ? config_.top.text(name) : parameter(name);
+        };
+        const auto waits = [](const std::string& durability, const std::string& without_replica) {
+            const model::DurabilityParameters set{durability, without_replica};
+            // The hosts count themselves again only after the removal.
+            return model::commits_need_replica(set.wanted()) && !set.continue_with(3);
+        };
+        return serving < 2 && (waits(parameter("durability"), parameter("without_replica")) ||
+                               waits(wanted("durability"), wanted("without_replica")));
     }
 
     void remove(const model::ClusterNode& host)

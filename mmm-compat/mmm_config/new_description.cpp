@@ -59,7 +59,7 @@ std::string role_section(
         "\n</role>\n");
 }
 
-std::string lossless_text(const DurabilityChoice& chosen)
+std::string lossless_text(const NewCluster& cluster, const DurabilityChoice& chosen)
 {
     if (chosen.durability != model::Durability::lossless) {
         return {};
@@ -70,8 +70,9 @@ std::string lossless_text(const DurabilityChoice& chosen)
 # wait: writes wait while no replica is there.
 # continue: the writer goes on alone, and there is no failover until a replica has caught up.
 )",
-        chosen.continues_alone ? "without_replica         continue"
-                               : "#without_replica        wait",
+        chosen.continues_alone    ? "without_replica         continue"
+        : cluster.without_replica ? "without_replica         wait"
+                                  : "#without_replica        wait",
         R"(
 
 # on: after a power cut of all hosts the others can take over from a writer that never returns.
@@ -98,11 +99,20 @@ Result<NamedHost> parse_named_host(const std::string& text)
 
 DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t hosts)
 {
-    const bool may_continue =
-        hosts == 2 && (cluster.quorum_device || cluster.voter) && !cluster.is_without_gtid;
-    const auto durability = cluster.durability.value_or(
-        hosts > 2 || may_continue ? model::Durability::lossless : model::Durability::available);
-    return {durability, may_continue && durability == model::Durability::lossless};
+    const auto durability = cluster.durability.value_or(model::Durability::lossless);
+    const bool continues = cluster.without_replica
+                               ? cluster.without_replica == model::WithoutReplica::go_on
+                               : hosts <= 2 && !cluster.is_without_gtid;
+    return {durability, continues && durability == model::Durability::lossless};
+}
+
+std::string open_choice_of_durability(const NewCluster& cluster, std::size_t hosts)
+{
+    return hosts <= 2 && cluster.is_without_gtid && !cluster.durability
+               ? "two hosts without GTIDs must choose: with --durability lossless writes wait "
+                 "while the other host is down, and with --durability available a failover can "
+                 "lose the last commits"
+               : "";
 }
 
 std::string cluster_name_after(std::string_view first_master)
@@ -208,7 +218,7 @@ active_master_role      writer
 # available: writes go on without a replica, and a failover may lose the last ones.
 durability              )",
             model::to_text(chosen.durability),
-            lossless_text(chosen),
+            lossless_text(cluster, chosen),
             R"(
 
 # Of the user hacluster, by which pcs gets to the hosts.

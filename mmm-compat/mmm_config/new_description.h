@@ -26,7 +26,7 @@ struct NewCluster {
     std::vector<NamedHost> slaves;
     std::string writer;               ///< the address for writes; empty for none
     std::vector<std::string> readers; ///< the addresses for reads
-    /// None: what suits the number of hosts.
+    /// None if the operator has not chosen.
     std::optional<model::Durability> durability;
     std::optional<NamedHost> quorum_device = {};
     std::optional<NamedHost> voter = {};
@@ -38,19 +38,23 @@ struct NewCluster {
     std::string name = {};   ///< of the cluster; empty for the default, "mmm"
     std::optional<int> max_silence = {};
     std::string rebuild = {}; ///< "manual" or "auto"; empty if the operator has not chosen
+    std::optional<model::WithoutReplica> without_replica = {};
 };
 
 /// "M1=192.168.0.65". Errors: bad_parameter, with the form that is right.
 Result<NamedHost> parse_named_host(const std::string& text);
 
 /// With three hosts a commit can wait for a replica though one host is away. With two the writer
-/// has to go on alone, which is safe only with a third vote.
+/// has to go on alone, which needs GTIDs.
 struct DurabilityChoice {
-    model::Durability durability = model::Durability::available;
+    model::Durability durability = model::Durability::lossless;
     bool continues_alone = false;
 };
 
 DurabilityChoice suitable_durability(const NewCluster& cluster, std::size_t hosts);
+
+/// Returns the choice that the operator has to make himself; empty if there is none.
+std::string open_choice_of_durability(const NewCluster& cluster, std::size_t hosts);
 
 /// Of the two accounts, and of the user by which pcs gets to the hosts.
 struct NewPasswords {

@@ -156,7 +156,11 @@ Result<> compare_rivals(const mysql::Settings& settings, const TakeOverPlan& pla
         hosts.push_back({*std::move(server), {name, true}});
     }
     RETURN_IF_ERROR(control::compare_schemas(
-        *reference, hosts, {}, {[](const std::string&) {}, [] { return false; }}));
+        *reference,
+        hosts,
+        {},
+        {.are_all = true},
+        {[](const std::string&) {}, [] { return false; }}));
     std::vector<std::string> faults;
     for (const auto& host : hosts) {
         const auto& found = host.found;

@@ -232,7 +232,8 @@ private:
             const bool serves = host.state == model::HostState::online ||
                                 host.state == model::HostState::replication_delay ||
                                 host.state == model::HostState::replication_fail;
-            return !host.standby && !serves && host.why() != model::HostReason::quarantine;
+            return !host.standby && !serves && host.why() != model::HostReason::quarantine &&
+                   host.why() != model::HostReason::data_in_doubt;
         };
         const auto look = [&] {
             auto roles = read_roles();
@@ -276,7 +277,9 @@ private:
             const auto facts = servers_.ask_server(database_, primary_);
             return facts && facts->semi_sync.replicas > 0 && facts->semi_sync.source_active;
         };
+        // Without the parameter the writer itself waits for the right moment.
         if (settings.durability == model::Durability::lossless && !settings.continues_alone &&
+            !settings.is_durability_default &&
             !wait_for(Deadline::after(step_limit), step_pause, is_acknowledged)) {
             return Error{
                 Errc::timeout,

@@ -163,9 +163,9 @@ Result<model::MoveSituation> AgentServers::observe_move(
         tools_, cluster.configuration, roles, deadline.within(deadline.remaining() / 3));
     situation.max_backlog = settings.rules.max_backlog;
     situation.grace = settings.kill_grace;
-    if (const auto* host = roles.find_host(plan.host);
-        host != nullptr && host->is_known_to_differ()) {
-        situation.difference = model::describe_difference(*host->comparison);
+    if (const auto* host = roles.find_host(plan.host)) {
+        situation.difference = model::describe_doubt_of_data(
+            host->comparison, model::needs_proof(settings.durability) ? host->crash : std::nullopt);
     }
     std::vector<std::string> replicas{plan.host};
     for (const auto& host : roles.hosts) {

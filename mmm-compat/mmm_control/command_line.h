@@ -64,6 +64,7 @@ struct Command {
     std::vector<std::string> tables = {};                     ///< compare --tables LIST
     bool check = false;                                       ///< status --check
     bool cold = false;             ///< --cold: the next writer is not warmed
+    bool is_automatic = false;     ///< compare --auto
     bool changes_something = true; ///< then a signal must not end the command half-way
 };
 

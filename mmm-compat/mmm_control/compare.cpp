@@ -84,6 +84,14 @@ Result<> fill_report(
     auto reference = open_compared_server(settings, report.reference, *account);
     RETURN_IF_ERROR(reference);
 
+    model::TablesInDoubt in_doubt{.are_all = !command.is_automatic};
+    for (const auto& host : look.roles.hosts) {
+        if (command.arguments.empty() || contains(command.arguments, host.name)) {
+            in_doubt.add(host.comparison, host.crash);
+        }
+    }
+    report.is_limited = report.is_limited || !in_doubt.are_all;
+
     std::vector<ComparedHost> hosts;
     for (const auto* host : *wanted) {
         model::HostComparison found{host->name, host->why() == model::HostReason::quarantine};
@@ -114,13 +122,44 @@ Result<> fill_report(
         hosts.push_back({*std::move(server), std::move(found)});
     }
     if (!hosts.empty()) {
-        RETURN_IF_ERROR(compare_schemas(*reference, hosts, command.tables, monitor));
+        RETURN_IF_ERROR(compare_schemas(*reference, hosts, command.tables, in_doubt, monitor));
     }
     for (auto& host : hosts) {
         report.hosts.push_back(std::move(host.found));
     }
     std::ranges::sort(report.hosts, {}, &model::HostComparison::host);
     return {};
+}
+
+/// Configuration management may remove the attribute at any time. It is safe once its host has a
+/// copy on disk (kept_attributes.h).
+Result<> wait_for_copy(
+    const std::string& database,
+    const std::string& host,
+    const std::string& result,
+    ControlCluster& cluster,
+    const Limits& limits)
+{
+    const auto name = model::attribute_name("compared", database);
+    for (const auto deadline = Deadline::after(limits.read); !deadline.passed();
+         cluster.pause(limits.poll)) {
+        const auto copies = cluster.read_private_attribute(
+            model::attribute_name("compared-copy", database), deadline);
+        if (model::value_of(copies, host) == result) {
+            return {};
+        }
+        const auto configuration = cluster.read_configuration(deadline);
+        if (configuration && configuration->permanent(host, name) != result) {
+            RETURN_IF_ERROR(cluster.set_permanent_attribute(name, result, host, deadline));
+        }
+    }
+    return Error{
+        Errc::timeout,
+        cat("the result for ",
+            host,
+            " is in the cluster's configuration, but that host has not stored its copy, so a "
+            "removal of the node attributes would lose it; see the log of ",
+            host)};
 }
 
 /// A crash during the comparison stays in doubt: `before` is the cluster at the beginning.
@@ -168,6 +207,13 @@ void record_results(
         if (const auto last = model::comparison_to_record(host->comparison, report, found);
             last && last != host->comparison) {
             write(model::attribute_name("compared", now.database), last->to_text(), host->name);
+            if (const auto copied =
+                    last->result == model::DataResult::differs
+                        ? wait_for_copy(now.database, host->name, last->to_text(), cluster, limits)
+                        : Result<>();
+                !copied) {
+                report.warnings.push_back(copied.error().message);
+            }
             if (last->result == model::DataResult::equal && host->mode == model::HostMode::master) {
                 end_ring_write(host->name);
                 end_ring_write(report.reference);
@@ -227,7 +273,8 @@ Reply compare(const CommandLine& line, ControlCluster& cluster, const Limits& li
                     next_line = Deadline::after(progress_interval);
                 }
             },
-        .is_interrupted = [&] { return cluster.interrupted() != 0; }};
+        .is_interrupted = [&] { return cluster.interrupted() != 0; },
+        .is_gentle = command.is_automatic};
     if (const auto filled = fill_report(report, *look, command, monitor); !filled) {
         return comparison_failure(command, filled.error().message);
     }

@@ -436,6 +436,11 @@ void ControlDeclaration::add_compare()
         {"--tables <list>",
          "compare only these schemas (db) and tables (db.table), separated by commas"},
         &value_);
+    add_option(
+        compare,
+        {"--auto",
+         "as the cluster does it by itself: read only the tables that are in doubt, with pauses"},
+        &parsed_.is_automatic);
     compare.add("hosts", &parsed_.arguments).suggests(hosts());
 }
 

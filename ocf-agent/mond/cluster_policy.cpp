@@ -11,6 +11,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mond/configuration_watch.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/memory/kept_attributes.h"
 
 #include <sys/wait.h>
 
@@ -73,9 +74,10 @@ std::string read_policy(const ocf::Call& call)
     if (is_in_maintenance(call, *configuration)) {
         said += said_maintenance;
     }
-    const auto order = model::value_of(
-        own_attributes(call, *configuration),
-        model::attribute_name("admin", call.environment.resource));
+    const auto attributes = own_attributes(call, *configuration);
+    mysql::keep_attributes_soon(call, attributes);
+    const auto order =
+        model::value_of(attributes, model::attribute_name("admin", call.environment.resource));
     if (mysql::note_order(call, stamp, order)) {
         said += said_ordered;
     }
@@ -97,7 +99,7 @@ void read_on(int socket, const ocf::Call& call)
     while (send_message(socket, read_policy(call))) {
         configuration.wait();
         while (::waitpid(-1, nullptr, WNOHANG) >
-               0) { // those that have copied an order into the notes
+               0) { // those that have copied attributes into the notes
         }
     }
 }

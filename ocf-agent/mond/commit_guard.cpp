@@ -16,15 +16,19 @@
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
 #include "lib/node/site_store.h"
+#include "lib/node/socket_clients.h"
 #include "ocf-agent/mond/cluster_contact.h"
 #include "ocf-agent/mond/daemon_call.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/writer/default_durability.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace mmm::mond {
@@ -120,6 +124,9 @@ private:
             }
         }
         const auto settled = commits_.settled();
+        if (mysql::is_still_available(settings_.resource)) {
+            commits_ = model::KilledCommits(counters->unacknowledged); // the term promises nothing
+        }
         commits_.look(*counters);
         if (commits_.settled() != settled) {
             mysql::update_agent_state(settings_.resource, [this](mysql::AgentState& state) {
@@ -224,12 +231,63 @@ private:
         return addresses;
     }
 
+    /// Only the server knows which connections of the cluster's hosts are those of applications.
+    net::ClientPorts look_for_clients_on_hosts(const std::optional<net::ClientPorts>& only)
+    {
+        const auto sessions = server_ ? db::read_client_sessions(*server_).value_or({})
+                                      : std::vector<model::ClientSession>();
+        const auto hosts =
+            split(mysql::read_agent_state(settings_.resource).writer_watch.known_hosts);
+        std::set<std::uint64_t> on_socket;
+        for (const auto& session : sessions) {
+            // Replicas show as the replication account, or as nobody while they log in.
+            if (session.shares_user || session.user == settings_.replication_user ||
+                session.user == "unauthenticated user") {
+                continue;
+            }
+            if (session.port == 0 && session.may_be_committing) {
+                on_socket.insert(session.id);
+            } else if (
+                session.port != 0 &&
+                (contains(hosts, session.host) || !net::parse_ip_address(session.host))) {
+                clients_on_hosts_.insert(session.port);
+            }
+        }
+        if (!std::ranges::includes(disconnected_, on_socket)) {
+            disconnect_socket_clients();
+            disconnected_.merge(on_socket);
+        }
+        auto held = clients_on_hosts_;
+        std::erase_if(held, [&](auto port) { return only && !only->contains(port); });
+        return held;
+    }
+
+    /// Nothing tells which of these connections is whose, so all of them end.
+    void disconnect_socket_clients() const
+    {
+        const auto server = mysql::find_server(settings_);
+        const auto ended = server ? mysql::disconnect_socket_clients(*server) : Result<int>(0);
+        if (ended) {
+            log::warning(
+                cat("a client on the Unix socket waits for its commit, and cannot be held back: "
+                    "disconnected the ",
+                    *ended,
+                    " clients there"));
+        } else {
+            log::error(
+                cat("commits that clients on the Unix socket cancel can be lost: ",
+                    ended.error().message));
+        }
+    }
+
     /// The only half with quorum need not stop its readers. It keeps back the answers of the
     /// statements that wait, and everything again once a commit was killed.
     void hold()
     {
         const auto only = commits_.unreplicated() == Unreplicated::no ? running_ : std::nullopt;
-        if (renew_hold_at_ && !renew_hold_at_->passed() && only == held_only_) {
+        const auto on_hosts = look_for_clients_on_hosts(only);
+        if (renew_hold_at_ && !renew_hold_at_->passed() && only == held_only_ &&
+            on_hosts == held_on_hosts_) {
             return;
         }
         if (!renew_hold_at_) {
@@ -241,12 +299,14 @@ private:
             mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
         }
         const auto held = mysql::hold_clients(
-            settings_.port,
-            extra_port_.value_or(0),
-            addresses_of_hosts(),
-            only,
+            {.port = settings_.port,
+             .extra_port = extra_port_.value_or(0),
+             .exempt = addresses_of_hosts(),
+             .only = only,
+             .on_exempt = on_hosts},
             Deadline::after(guard_step_budget));
         held_only_ = only;
+        held_on_hosts_ = on_hosts;
         if (reopens) {
             mysql::wake_held_clients(settings_.port);
         }
@@ -268,6 +328,8 @@ private:
     void release()
     {
         may_serve_reads_ = false;
+        clients_on_hosts_.clear();
+        disconnected_.clear();
         if (std::exchange(renew_hold_at_, std::nullopt)) {
             if (resets_from_.passed()) {
                 mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
@@ -311,6 +373,10 @@ private:
     std::optional<net::ClientPorts> held_only_;
     std::optional<net::ClientPorts> running_; ///< known while reads may be served
     net::ClientPorts busy_ports_;
+    /// Of this hold. A session that has ended stays, as the kernel may still have its answer.
+    net::ClientPorts clients_on_hosts_;
+    net::ClientPorts held_on_hosts_;
+    std::set<std::uint64_t> disconnected_; ///< sessions on the Unix socket
     bool may_serve_reads_ = false;
     std::optional<unsigned> extra_port_; ///< only a restart of the server changes it
     bool is_cut_off_ = false;

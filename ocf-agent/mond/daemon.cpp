@@ -259,7 +259,7 @@ void Daemon::watch_executor()
     if (const auto pid = parse_number<pid_t>(text == nullptr ? "" : text)) {
         watch_executor(*pid);
         lease_.start();
-        if (settings_.continues_alone) {
+        if (settings_.continues_in_pair) {
             alone_.start("mmm-alone", mysql::watch_acknowledgements);
         }
         if (model::commits_need_replica(settings_.durability)) {

@@ -14,6 +14,7 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/host_address.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/writer/default_durability.h"
 
 #include <sys/wait.h>
 
@@ -81,8 +82,8 @@ bool UntoldClients::follow_up(
     const std::vector<net::Client>& clients, bool was_sent, const std::vector<std::string>& others)
 {
     const auto role = mysql::read_agent_state(settings_.resource).role;
-    const bool commits_wait =
-        model::commits_need_replica(settings_.durability) && !role.commits_alone;
+    const bool commits_wait = model::commits_need_replica(settings_.durability) &&
+                              !role.commits_alone && !mysql::is_still_available(settings_.resource);
     const bool is_exposed = role.writer == node_ && model::minds_a_cut(others.size(), commits_wait);
     if (const auto contact = is_exposed ? contact_.look() : model::Contact::present;
         contact != model::Contact::present) {

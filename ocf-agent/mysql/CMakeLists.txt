@@ -15,13 +15,14 @@ mmm_agent(mysql
         steps/event_takeover.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
         following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
-        writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
+        writer/default_durability.cpp writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
         promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
         promotion/unopened.cpp steps/client_drain.cpp
     LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
 target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}"
-    MMM_CLONE_PROGRAM="${CMAKE_INSTALL_FULL_SBINDIR}/mmm_clone")
+    MMM_CLONE_PROGRAM="${CMAKE_INSTALL_FULL_SBINDIR}/mmm_clone"
+    MMM_CONTROL_PROGRAM="${CMAKE_INSTALL_FULL_SBINDIR}/mmm_control")
 
 # systemd reads this folder on every distribution, wherever that keeps its own units.
 install(FILES pacemaker.service.conf DESTINATION ${MMM_SYSTEMD_DIR}/pacemaker.service.d RENAME mmm-ha.conf)

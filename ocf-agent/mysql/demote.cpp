@@ -159,6 +159,7 @@ ocf::Outcome demote(const ocf::Call& call)
         log::failure(change_agent_state(resource, [&](AgentState& state) {
             state.role.is_closing = false;
             state.alone.hold_doubts.clear();
+            state.alone.default_doubts.clear();
             want_doubts(resource, state.writer_watch.doubts, {}, state);
         }));
     }

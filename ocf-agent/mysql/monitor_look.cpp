@@ -10,8 +10,10 @@
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/other_site.h"
+#include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
@@ -65,6 +67,7 @@ void keep_replication(
     const auto lock = lock_replication(call.environment.resource, Deadline::after({}));
     if (lock && self.facts->read_only) {
         reconcile(call, settings, server, self);
+        offer_to_ring(call, settings, self);
         reconsider_refusal(call, settings, server);
     } else if (lock) {
         do_writers_chores(call, settings, server, self);
@@ -139,6 +142,7 @@ void tend_host(
     settle_power_loss(call, facts);
     report_notes(call, settings);
     judge_server(call, settings, server, facts, {});
+    compare_if_in_doubt(call, settings, facts);
     look_at_neighbours(call, settings, facts);
     check_report(call);
 }

@@ -14,7 +14,11 @@ class Commands(unittest.TestCase):
     def test_describe_the_cluster_as_the_documents_do(self):
         self.assertEqual(" ".join(hosts.new_arguments(topology.build(["M1", "M2", "slave1"]))),
                          "--masters M1=192.168.0.65,M2=192.168.0.66 --slaves slave1=192.168.0.67 --writer 192.168.0.70 "
-                         "--readers 192.168.0.71,192.168.0.72,192.168.0.73 --durability available")
+                         "--readers 192.168.0.71,192.168.0.72,192.168.0.73")
+
+    def test_ask_for_available_where_the_server_has_no_semi_sync(self):
+        shape = topology.build(["M1", "M2"], server="mysql-5.6")
+        self.assertEqual(hosts.new_arguments(shape)[-2:], ["--durability", "available"])
 
     def test_add_nothing_but_a_fencing_device(self):
         shape = topology.build(["a", "b"], durability="lossless")

@@ -23,7 +23,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     steps/client_locks.cpp steps/closing.cpp steps/handover.cpp steps/plan_runner.cpp steps/event_takeover.cpp
     following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
     following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
-    writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
+    writer/default_durability.cpp writer/going_alone.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
     promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
     promotion/unopened.cpp memory/kept_attributes.cpp host/notes_watch.cpp writer/own_term.cpp)
 # forecast.cpp stands between the promotion and its decision.

@@ -64,6 +64,7 @@ bool has_unreported_news(const mmm::model::PromotionInputs& inputs, const ToldVa
            (own.last_term != reported.last_term &&
             inputs.rules.records == mmm::model::Records::outdated) ||
            inputs.self.quarantined != (reason == mmm::model::HostReason::quarantine) ||
+           !inputs.rules.local_writes.empty() || // its next monitor would quarantine it
            std::ranges::any_of(inputs.rules.unproven, is_unreported);
 }
 

@@ -97,6 +97,7 @@ ReplicationError MariadbReplica::ask(const Database& source)
         return refusal();
     }
     has_reached_source_ = true;
+    until_at_source_ = until_;
     asked_for_in_vain_ = received_;
     std::erase_if(asked_for_in_vain_, [&](const auto& entry) {
         return source.log.last_in(entry.first) != 0;
@@ -107,6 +108,10 @@ ReplicationError MariadbReplica::ask(const Database& source)
 ReplicationError MariadbReplica::receive(const Database& source, const Transaction& transaction)
 {
     const auto& gtid = transaction.gtid;
+    if (until_at_source_ && (!until_at_source_->contains(gtid.domain) ||
+                             until_at_source_->at(gtid.domain).sequence < gtid.sequence)) {
+        return {};
+    }
     const auto in_vain = asked_for_in_vain_.extract(gtid.domain);
     if (!in_vain.empty() &&
         source.log.last_of(gtid.domain, in_vain.mapped().server) < in_vain.mapped().sequence) {
@@ -197,6 +202,7 @@ mmm::db::Rows MariadbReplica::status() const
          {"Relay_Master_Log_File", "source.000001"},
          {"Exec_Master_Log_Pos", place(applied_count())},
          {"SQL_Delay", "0"},
+         {"Until_Condition", until_ ? "Gtid" : "None"},
          {"Seconds_Behind_Master", follows ? std::optional<std::string>("0") : std::nullopt},
          {"Using_Gtid", is_by_gtid() ? "Slave_Pos" : "No"},
          {"Gtid_IO_Pos", is_by_gtid() && knows_received_ ? to_text(received_) : ""}});

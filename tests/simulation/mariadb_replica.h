@@ -23,7 +23,17 @@ public:
     {
     }
 
-    void server_begins() override { knows_received_ = false; }
+    void server_begins() override
+    {
+        knows_received_ = false;
+        until_.reset();
+    }
+
+    /// START SLAVE UNTIL master_gtid_pos, or none. It takes effect when the applier is started.
+    void set_until(std::optional<Position> until)
+    {
+        until_ = applier_runs() ? until_ : std::move(until);
+    }
 
     [[nodiscard]] std::string relay_file() const { return relay_file_name(relay_number_); }
 
@@ -48,6 +58,8 @@ private:
     Position received_;
     /// Asked for in domains of which the source had nothing: it looks again when it gets something.
     Position asked_for_in_vain_;
+    std::optional<Position> until_;
+    std::optional<Position> until_at_source_; ///< as the receiver has told it when it connected
     bool knows_received_ = true;
     bool has_reached_source_ = false; ///< since the relay log was dropped
     unsigned relay_number_ = 1;

@@ -131,6 +131,14 @@ Rows change_source(Session& session, std::string_view sql)
     return {};
 }
 
+Rows start_slave(Session& session, std::string_view sql)
+{
+    const auto until = quoted_behind(sql, "master_gtid_pos=");
+    static_cast<MariadbReplica&>(session.database->replica)
+        .set_until(until.empty() ? std::nullopt : std::optional(parse_position(until)));
+    return start_replication(session, sql);
+}
+
 /// Under gtid_strict_mode own transactions must not lie behind the position (rpl_gtid_pos_check()).
 std::optional<Gtid> own_behind(const MariadbDatabase& database, const Position& position)
 {
@@ -222,7 +230,7 @@ constexpr std::array statements{
     Statement{"SHOW BINLOG EVENTS", log_events},
     Statement{"SHOW RELAYLOG EVENTS", log_events},
     Statement{"SHOW MASTER STATUS", do_nothing},
-    Statement{"START SLAVE", start_replication},
+    Statement{"START SLAVE", start_slave},
     Statement{"STOP SLAVE", stop_replication},
     Statement{"RESET SLAVE ALL", forget_source},
     Statement{"CHANGE MASTER TO", change_source},

@@ -6,6 +6,7 @@
 #include "lib/cluster/process_group.h"
 #include "lib/cluster/quorum.h"
 #include "lib/node/client_hold.h"
+#include "lib/node/socket_clients.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/mond/event_loop.h"
 #include "ocf-agent/mond/manager_watch.h"
@@ -171,12 +172,14 @@ Result<bool> Quorum::is_quorate() const
 
 namespace mysql {
 
-Result<> hold_clients(
-    unsigned /*port*/,
-    unsigned /*extra_port*/,
-    const std::vector<net::IpAddress>& /*exempt*/,
-    const std::optional<net::ClientPorts>& /*only*/,
-    Deadline /*deadline*/)
+// The simulated clients are on other hosts.
+Result<int> disconnect_socket_clients(pid_t /*server*/)
+{
+    return 0;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): as the real one is declared
+Result<> hold_clients(net::Hold /*hold*/, Deadline /*deadline*/)
 {
     auto& now = world();
     now.scheduler.wait(now.delay(5 * simulation::millisecond, 15 * simulation::millisecond));

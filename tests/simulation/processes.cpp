@@ -254,7 +254,13 @@ void note_place_of_data(const Settings& /*settings*/)
 }
 
 // The simulated servers have InnoDB tables only, and nobody compares them.
-void note_unchecked_crash(const ocf::Call& /*call*/, const Settings& /*settings*/)
+Result<> note_unchecked_crash(const ocf::Call& /*call*/, const Settings& /*settings*/)
+{
+    return {};
+}
+
+void compare_if_in_doubt(
+    const ocf::Call& /*call*/, const Settings& /*settings*/, const model::ServerFacts& /*facts*/)
 {
 }
 

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/voters.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/term/terms.h"
 
@@ -17,10 +18,26 @@ WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceD
     const auto permanent = [&](Stored what, const std::string& node) {
         return view.configuration.permanent(node, attribute_name(what, database.id));
     };
+    constexpr std::string_view separators = ", \t\r\n";
+    const auto voters = split(parameter("voters"), separators);
+    auto bystanders = split(parameter("bystanders"), separators);
+    std::vector<std::string> nodes;
+    for (const auto& node : view.status.nodes) {
+        if (node.member) {
+            nodes.push_back(node.name);
+        }
+        if (!value_of(node.attributes, attribute_name("bystander", database.id)).empty()) {
+            bystanders.push_back(node.name);
+        }
+    }
+    const auto durability = parameter("durability");
+    const auto without_replica = parameter("without_replica");
+    const DurabilityParameters set{durability, without_replica};
     WithoutReplicaView seen;
-    seen.is_set = parse_durability(parameter("durability")) == Durability::lossless &&
-                  parse_without_replica(parameter("without_replica")) == WithoutReplica::go_on;
-    const auto voters = split(parameter("voters"), ", \t\r\n");
+    seen.durability = set.wanted();
+    seen.is_durability_default = durability.empty();
+    seen.is_set = set.continue_with(count_acknowledging_hosts(
+        nodes, voters, split(parameter("masters"), separators), bystanders));
     Terms terms;
     for (const auto& node : view.status.nodes) {
         if (seen.is_set && node.member && !contains(voters, node.name) &&
@@ -31,7 +48,10 @@ WithoutReplicaView view_without_replica(const ClusterView& view, const ResourceD
             terms.recorded.push_back(*std::move(record));
         }
     }
-    if (const auto last = terms.last(); last && last->is_alone()) {
+    const auto last = terms.last();
+    seen.is_still_available =
+        seen.is_durability_default && last && last->durability == Durability::available;
+    if (last && last->is_alone()) {
         seen.alone = last->writer;
         seen.alone_since = last->alone_since;
     }

@@ -6,6 +6,7 @@
 #include "lib/model/following/following.h"
 #include "lib/model/following/lost_by_writer.h"
 #include "lib/model/following/repair.h"
+#include "lib/model/following/ring_limit.h"
 #include "lib/model/server/privileges.h"
 #include "lib/model/server/server_version.h"
 
@@ -274,7 +275,9 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
         return set_apart(
             self, writer, executed, "has", "they are kept on this host and not replicated");
     }
-    const bool linked = self.replicates_from(writer) && self.facts->link->uses_gtid;
+    // The link of a former writer still has its limit, and is set up anew.
+    const bool linked =
+        self.replicates_from(writer) && self.facts->link->uses_gtid && !self.facts->link->has_limit;
     if (linked && self.facts->link->running()) {
         return Plan{{}, {cat(self.name, " already replicates from ", writer.name)}, {}};
     }
@@ -320,7 +323,8 @@ Decision plan_follow(const HostFacts& self, const HostFacts& writer, Unacknowled
 
 Plan plan_turn(const HostFacts& self, const HostFacts& next)
 {
-    if (!self.facts || !next.facts || !self.facts->link || self.replicates_from(next)) {
+    if (!self.facts || !next.facts || !self.facts->link ||
+        (self.replicates_from(next) && !self.facts->link->has_limit)) {
         return {};
     }
     const auto& ours = *self.facts;
@@ -331,9 +335,9 @@ Plan plan_turn(const HostFacts& self, const HostFacts& next)
                            !ours.link->relay_log_lost && !ours.link->relay_log_emptied &&
                            why_no_source(ours).empty() && !same_identity({&self, &next});
     // What else it has must be of the writer: it may be set apart for the rest, and not open.
-    const bool has_only_writers =
-        theirs.executed.within(ours.executed) ||
-        theirs.executed.beyond_is_written_by(ours.link->source, ours.executed);
+    const bool has_only_writers = theirs.executed.within(ours.executed) ||
+                                  (!ours.link->has_limit && theirs.executed.beyond_is_written_by(
+                                                                ours.link->source, ours.executed));
     if (!are_ready || !has_only_writers || !ours.held().within(ours.executed) ||
         !ours.executed.within(theirs.executed)) {
         return {};
@@ -346,8 +350,12 @@ Plan plan_turn(const HostFacts& self, const HostFacts& next)
         {}};
 }
 
-Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
+Plan plan_ring(
+    const HostFacts& self,
+    const std::vector<HostFacts>& peers,
+    const std::optional<RingOffers>& offers)
 {
+    const auto& link = self.facts->link;
     for (const auto& peer : peers) {
         const bool clean_follower = peer.is_master && peer.facts && !peer.quarantined &&
                                     peer.facts->read_only && peer.replicates_from(self) &&
@@ -355,17 +363,26 @@ Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
                                     peer.facts->executed.of_writers()
                                         .without(peer.facts->fed_in)
                                         .within(self.facts->executed);
-        if (!clean_follower || would_wait_for_ever(self, peer)) {
+        const bool runs = self.replicates_from(peer) && link->running();
+        if (!clean_follower || (!runs && would_wait_for_ever(self, peer))) {
             continue;
         }
-        if (self.replicates_from(peer) && self.facts->link->running()) {
+        // To stop the applier in a commit that waits for a replica would confirm that commit.
+        const bool has_news = offers && offers->have_changed && self.facts->unapplied().empty();
+        if (runs && link->has_limit == offers.has_value() && !has_news) {
             return {};
         }
         Plan plan;
-        if (self.facts->link) {
+        if (link) {
             plan.steps.emplace_back(StopReplication{});
         }
-        plan.steps.emplace_back(ReplicateFrom{peer.name, peer.address, false});
+        ReplicateFrom replicate{peer.name, peer.address, false};
+        if (offers) {
+            const auto offer = offers->by_host.find(peer.name);
+            replicate.limit = ring_limit(
+                *self.facts, *peer.facts, offer == offers->by_host.end() ? "" : offer->second);
+        }
+        plan.steps.emplace_back(std::move(replicate));
         plan.reasons.push_back(cat(
             "the other master ",
             peer.name,
@@ -373,6 +390,16 @@ Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers)
                 ? " replicates from the writer and has not diverged"
                 : " can replicate once the writer has fetched that master's local transactions"));
         return behind_known(std::move(plan), later_start_of_ring(self, peer));
+    }
+    const auto is_source = [&](const HostFacts& peer) {
+        return peer.is_master && self.replicates_from(peer);
+    };
+    if (offers && link && !link->stands_still() && !link->has_limit &&
+        std::ranges::any_of(peers, is_source)) {
+        return {
+            {StopReplication{}},
+            {"a write on the other master must not reach the writer, so the ring is stopped"},
+            {}};
     }
     return {};
 }

@@ -7,6 +7,7 @@
 #include "lib/model/writer/host_facts.h"
 #include "lib/model/writer/plan.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -61,9 +62,18 @@ Decision plan_follow(
 /// either does next.
 Plan plan_turn(const HostFacts& self, const HostFacts& next);
 
-/// Returns the steps that make the writer replicate from the other master (MMM's ring). The next
-/// switchover then needs no change of source. The plan is empty until the other master replicates
-/// cleanly from the writer.
-Plan plan_ring(const HostFacts& self, const std::vector<HostFacts>& peers);
+/// For a writer whose link to the other master needs a limit (ring_limit.h).
+struct RingOffers {
+    std::map<std::string, std::string, std::less<>> by_host;
+    bool have_changed = false; ///< since the link was started
+};
+
+/// Returns the steps that make the writer replicate from the other master (MMM's ring). The plan is
+/// empty until the other master replicates cleanly from the writer. With `offers`, a link to a
+/// master gets a limit, or is stopped.
+Plan plan_ring(
+    const HostFacts& self,
+    const std::vector<HostFacts>& peers,
+    const std::optional<RingOffers>& offers = std::nullopt);
 
 } // namespace mmm::model

@@ -28,7 +28,7 @@ Following judge_following(const ServerFacts& self, const LastPointed& last)
         // The agent forgets the source before it turns the receiver to the next writer.
         return last.source.empty() ? Following::lost : Following::elsewhere;
     }
-    if (!link || last.source != last.writer) {
+    if (!link || last.source != last.writer || link->has_limit) {
         return Following::lost;
     }
     if (link->receiver != Receiver::stopped) {

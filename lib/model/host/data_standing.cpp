@@ -7,6 +7,7 @@
 #include "lib/base/percent_text.h"
 #include "lib/base/text.h"
 
+#include <algorithm>
 #include <array>
 
 namespace mmm::model {
@@ -54,6 +55,7 @@ void list_crash_fields(auto& table, auto& crash)
     table.required_field("at", crash.at);
     table.field("tables", crash.tables, FieldFormat{print_table_names, parse_table_names});
     table.field_if_set("unsynced", crash.was_unsynced);
+    table.field_if_set("power", crash.lost_power_at);
 }
 
 } // namespace
@@ -118,6 +120,22 @@ std::string describe_crash(const UncheckedTables& crash)
         "its server has crashed, so its MyISAM and Aria tables (",
         join(crash.tables, ", "),
         ") may differ from those of the other hosts");
+}
+
+std::string describe_doubt_of_data(
+    const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash)
+{
+    if (comparison && comparison->result == DataResult::differs) {
+        return describe_difference(*comparison);
+    }
+    return crash ? describe_crash(*crash) : "";
+}
+
+std::chrono::seconds pause_before_comparison(unsigned tries)
+{
+    using namespace std::chrono_literals;
+    constexpr std::array<std::chrono::seconds, 6> pauses{0s, 30s, 5min, 1h, 6h, 24h};
+    return pauses.at(std::min<std::size_t>(tries, pauses.size() - 1));
 }
 
 std::string describe_ring_write(const UncheckedTables& write)

@@ -4,6 +4,7 @@
 // crash or a write that may have changed rows. All are permanent node attributes. Pure.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -53,6 +54,8 @@ struct UncheckedTables {
     std::int64_t at = 0;             ///< seconds since the epoch, when the agent noticed it
     std::vector<std::string> tables; ///< the first few
     bool was_unsynced = false;       ///< concerns all tables
+    /// When the agent noticed a loss of power, which takes confirmed rows from such tables; or 0.
+    std::int64_t lost_power_at = 0;
 
     [[nodiscard]] std::string to_text() const;
     static std::optional<UncheckedTables> parse(std::string_view text);
@@ -66,6 +69,16 @@ constexpr std::string_view inherited_data_words =
 /// "its data differs from M1 in shop.orders", for a comparison with that result.
 std::string describe_difference(const LastComparison& comparison);
 std::string describe_crash(const UncheckedTables& crash);
+
+/// Returns why the host may have other rows than its GTIDs say; empty if nothing speaks for that.
+/// With durability=lossless such a host is no candidate and serves no readers.
+std::string describe_doubt_of_data(
+    const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash);
+
+/// The pause before the cluster's next comparison of a host in doubt, after so many that left the
+/// doubt.
+std::chrono::seconds pause_before_comparison(unsigned tries);
+
 std::string describe_ring_write(const UncheckedTables& write);
 
 } // namespace mmm::model

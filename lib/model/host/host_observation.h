@@ -59,6 +59,8 @@ struct HostObservation {
     bool refuses_logins = false;
     /// True if "mmm_control compare" has found that the host's data differs from the writer's.
     bool has_other_data = false;
+    /// describe_doubt_of_data(), with durability=lossless; otherwise empty.
+    std::string doubt_of_data;
     /// Set if the host is the writer and its clients' commits wait.
     std::optional<CommitWait> commit_wait;
     /// From place_among_masters(). The lowest rank is preferred among otherwise equal masters.

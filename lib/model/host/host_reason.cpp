@@ -12,6 +12,7 @@ constexpr std::string_view access_prefix = "waits for access to its server: ";
 constexpr std::string_view frozen_text = "its state is frozen: nobody reaches ping_ips";
 constexpr std::string_view other_master_text = "waits for the other master";
 constexpr std::string_view recovery_prefix = "waits for ";
+constexpr std::string_view doubt_prefix = "waits for a comparison to find its data equal: ";
 constexpr std::string_view flapping_prefix = "flapping: ";
 constexpr std::string_view applier_prefix = "applier error ";
 constexpr std::string_view stuck_prefix = "clients' commits wait, ";
@@ -20,6 +21,9 @@ HostReason parse_recovery(std::string_view text)
 {
     if (text.starts_with(flapping_prefix)) {
         return HostReason::flapping;
+    }
+    if (text.starts_with(doubt_prefix)) {
+        return HostReason::data_in_doubt;
     }
     return text.starts_with(recovery_prefix) ? HostReason::recovery : HostReason::quarantine;
 }
@@ -41,6 +45,8 @@ std::string reason_text(HostReason reason, std::string_view detail)
         return cat(recovery_prefix, detail);
     case HostReason::flapping:
         return cat(flapping_prefix, detail);
+    case HostReason::data_in_doubt:
+        return cat(doubt_prefix, detail);
     case HostReason::failed_applier:
         return cat(applier_prefix, detail);
     case HostReason::stuck_commits:

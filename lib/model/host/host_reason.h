@@ -20,6 +20,7 @@ enum class HostReason {
     recovery, ///< AWAITING_RECOVERY: it waits for replication, for time to pass or for an operator
     flapping, ///< AWAITING_RECOVERY: it left ONLINE too often
     quarantine,     ///< AWAITING_RECOVERY: it has transactions that the writer lacks
+    data_in_doubt,  ///< AWAITING_RECOVERY: its rows differ, or may differ after a crash
     stuck_commits,  ///< the commits of the writer's clients wait
     failed_applier, ///< REPLICATION_FAIL: its applier has stopped with an error
     other           ///< anything else: the text is for people only
@@ -29,8 +30,8 @@ enum class HostReason {
 constexpr std::string_view no_server_reason = "the server does not run";
 
 /// Returns the text of a reason. `detail` is the end of the text for kept_out, recovery, flapping,
-/// stuck_commits and failed_applier. It follows the text for frozen, and is the whole text for
-/// quarantine and other.
+/// data_in_doubt, stuck_commits and failed_applier. It follows the text for frozen, and is the
+/// whole text for quarantine and other.
 std::string reason_text(HostReason reason, std::string_view detail = {});
 
 /// Returns the kind of reason in a text that a host in this state has published.

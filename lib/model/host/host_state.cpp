@@ -153,6 +153,9 @@ private:
         if (no_ping()) {
             return std::nullopt; // frozen: the fault is not this host's
         }
+        if (!seen_.quarantine && !seen_.doubt_of_data.empty()) {
+            return in_doubt();
+        }
         return seen_.quarantine ? to(HostState::awaiting_recovery) : by_state();
     }
 
@@ -168,6 +171,15 @@ private:
         const bool was_down =
             memory_.state == HostState::unknown || memory_.state == HostState::hard_offline;
         return was_down ? to(HostState::awaiting_recovery) : std::nullopt;
+    }
+
+    /// No comparison can clear a host whose SQL thread has failed, so that failure is told first.
+    [[nodiscard]] std::optional<Transition> in_doubt() const
+    {
+        const auto& link = seen_.facts->link;
+        const bool has_failed =
+            memory_.checks.failed("rep_threads") && link && link->applier_errno != 0;
+        return to(has_failed ? HostState::replication_fail : HostState::awaiting_recovery);
     }
 
     [[nodiscard]] std::optional<Transition> to_the_writers() const
@@ -188,7 +200,7 @@ private:
     /// MMM took an operator's word also for a host that did not replicate.
     [[nodiscard]] bool may_be_set_online() const
     {
-        return memory_.checks.all_ok() && !seen_.quarantine;
+        return memory_.checks.all_ok() && !seen_.quarantine && seen_.doubt_of_data.empty();
     }
 
     [[nodiscard]] std::optional<Transition> by_state() const

@@ -38,6 +38,9 @@ why_it_waits(const HostMemory& memory, const HostObservation& seen, const StateR
     if (memory.waiting_since_ms) {
         return reason_text(HostReason::other_master);
     }
+    if (!seen.doubt_of_data.empty()) {
+        return reason_text(HostReason::data_in_doubt, seen.doubt_of_data);
+    }
     const auto set_online = cat("mmm_control set_online ", seen.host);
     if (memory.flaps.flapping) {
         return reason_text(
@@ -100,10 +103,13 @@ int candidates_score(const HostMemory& memory, const HostObservation& seen)
 bool is_set_aside(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
 {
     const bool returned = memory.recovering || memory.state == HostState::awaiting_recovery;
+    // A host in doubt does not become ONLINE, and its promotion is refused with the reason.
+    const bool awaits_operator = returned && rules.auto_set_online == 0 &&
+                                 (seen.doubt_of_data.empty() || !memory.set_online);
     const auto& link = seen.facts->link;
     return seen.quarantine || !seen.has_room || seen.progress || seen.is_refused ||
            memory.waiting_since_ms || (is_unreached(memory, seen) && !seen.facts->offline_mode) ||
-           (link && link->applier_errno != 0) || (returned && rules.auto_set_online == 0);
+           (link && link->applier_errno != 0) || awaits_operator;
 }
 
 } // namespace
@@ -197,7 +203,8 @@ score_of(const HostMemory& memory, const HostObservation& seen, const StateRules
         return score;
     }
     const int ranked = score - std::clamp(seen.rank, 0, score::most_for_rank);
-    return seen.has_other_data ? std::min(ranked, score::differing) : ranked;
+    const bool may_differ = seen.has_other_data || !seen.doubt_of_data.empty();
+    return may_differ ? std::min(ranked, score::differing) : ranked;
 }
 
 } // namespace mmm::model

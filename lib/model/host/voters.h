@@ -24,4 +24,16 @@ inline std::vector<std::string> hosts_without_voters(
     return nodes;
 }
 
+/// Returns how many of `nodes` can hold a copy of each commit: neither voters nor bystanders.
+inline std::size_t count_acknowledging_hosts(
+    const std::vector<std::string>& nodes,
+    const std::vector<std::string>& voters,
+    const std::vector<std::string>& masters,
+    const std::vector<std::string>& bystanders)
+{
+    return hosts_without_voters(
+               hosts_without_voters(nodes, voters, masters, {}), bystanders, masters, {})
+        .size();
+}
+
 } // namespace mmm::model

@@ -242,6 +242,11 @@ void OwnWriteScan::add(const LogEvent& event)
                   !known_.covers(*transaction);
         if (inside_) {
             found_.push_back({*transaction, {}, false});
+        } else if (transaction && !transaction->of_writers().empty()) {
+            for (auto write = found_.rbegin(); write != found_.rend() && !write->is_overtaken;
+                 ++write) {
+                write->is_overtaken = true;
+            }
         }
     } else if (event.type == "Query") {
         add_statement(event.info);

@@ -22,6 +22,8 @@ struct OwnWrite {
     bool changes_data = false;
     /// "app.orders" for changed rows; the statement where the log has no rows.
     std::vector<std::string> changed = {};
+    /// True if the server has applied a writer's transaction after this one.
+    bool is_overtaken = false;
 };
 
 /// Whether changes to a server's accounts, time zones and other system tables matter to other

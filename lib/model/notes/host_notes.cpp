@@ -61,6 +61,7 @@ void HostNotes::gives_up_data(bool loses_transactions)
     term.record.reset();
     has_other_data = true;
     is_data_new = true;
+    harmless = {}; // the new data may use these numbers for other writes
     // A host that is away, or a replica outside, may have the transactions that are given up.
     has_lost_own = has_lost_own || loses_transactions || crashed_log;
     crashed_log.reset();

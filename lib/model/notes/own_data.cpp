@@ -13,6 +13,7 @@ void list_notes_report_fields(auto& table, auto& report)
     table.field("known", report.knows_data);
     table.field_if_set("unproven", report.is_unproven);
     table.field_if_set("term", report.last_term);
+    table.field_if_set("lossless", report.is_lossless);
 }
 
 } // namespace

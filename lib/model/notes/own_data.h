@@ -41,6 +41,9 @@ struct NotesReport {
     bool knows_data = false;
     bool is_unproven = false;
     TermMark last_term = {};
+    /// True if the host's agent keeps what durability=lossless needs for a failover. Version 0.6.0
+    /// never says so.
+    bool is_lossless = false;
 
     [[nodiscard]] std::string to_text() const;
     /// A damaged field reads as false or empty.

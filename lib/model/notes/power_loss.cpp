@@ -17,8 +17,9 @@ ReceivedDoubt doubt_after_restart(const std::optional<ServerFacts>& facts, const
     if (facts->family == ServerFamily::mariadb && restart.relay_files && !shows_relay_log) {
         return ReceivedDoubt::unopened;
     }
-    return restart.lost_power && facts->link && !restart.relay_synced ? ReceivedDoubt::lost_power
-                                                                      : ReceivedDoubt::none;
+    return restart.lost_power && (facts->link || restart.has_followed) && !restart.relay_synced
+               ? ReceivedDoubt::lost_power
+               : ReceivedDoubt::none;
 }
 
 UnprovenHosts parse_unproven(const std::map<std::string, std::string, std::less<>>& values)

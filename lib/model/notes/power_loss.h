@@ -21,6 +21,9 @@ struct Restart {
     bool lost_power = false;   ///< the host went down while the previous server was running
     bool relay_synced = false; ///< the server is known to sync its relay log
     bool relay_files = false;  ///< relay log files exist on the disk
+    /// True if the host has followed a writer since it last was the writer itself. It may have no
+    /// link all the same, because the agent removes one whose relay log it has applied.
+    bool has_followed = false;
 };
 
 /// Why a server that has just started may not show all that it had acknowledged.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/model/following/follow_by_gtid.h"
+#include "lib/model/following/ring_limit.h"
 #include "lib/model/promotion/catch_up.h"
 #include "lib/model/promotion/late_records.h"
 #include "lib/model/promotion/obstacles.h"
@@ -69,7 +70,7 @@ public:
             return std::move(*verdict_.refusal);
         }
         if (!self_.facts->read_only && plan_.steps.empty()) {
-            auto plan = leave_open(self_, rules_.durability);
+            auto plan = leave_open(self_, view_.opening_durability());
             plan.possible_loss = std::move(plan_.possible_loss);
             plan.accepted_loss = std::move(plan_.accepted_loss);
             return plan;
@@ -452,7 +453,7 @@ private:
     [[nodiscard]] bool is_fetching_from(const HostFacts& source) const
     {
         return !is_delayed() && self_.replicates_from(source) && self_.facts->link->uses_gtid &&
-               self_.facts->link->receiver == Receiver::running;
+               self_.facts->link->receiver == Receiver::running && !self_.facts->link->has_limit;
     }
 
     /// The host that can give most of it, the current source first.
@@ -535,7 +536,9 @@ private:
     }
 
     /// A link to a host that does not answer, or that is no master, ends here: what a dead writer
-    /// kept to itself must not flow in when it returns.
+    /// kept to itself must not flow in when it returns. Nor must what somebody writes on a
+    /// read-only master: the writer's monitor sets that link up again, with a limit
+    /// (following/ring_limit.h).
     void leave_source()
     {
         const auto is_living_master = [&](const HostFacts* peer) {
@@ -543,7 +546,8 @@ private:
                 source_ != nullptr ? peer == source_ : self_.replicates_from(*peer);
             return is_source && peer->is_master;
         };
-        if (std::ranges::any_of(peers_, is_living_master) && !leaves_out_numbers()) {
+        if (std::ranges::any_of(peers_, is_living_master) && !leaves_out_numbers() &&
+            !needs_ring_limit(*self_.facts, rules_.durability)) {
             return;
         }
         stop_replication();

@@ -38,7 +38,7 @@ public:
     Decision make()
     {
         if (!self_.facts->read_only) {
-            return leave_open(self_, rules_.durability);
+            return leave_open(self_, view_.opening_durability());
         }
         for (const auto& against :
              {quarantined_self(self_), denying_host(asked_), other_mode(), broken_applier_here()}) {

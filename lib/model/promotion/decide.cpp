@@ -157,7 +157,9 @@ Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningF
                 "); to promote now and accept the loss: mmm_control promote --accept-loss ",
                 inputs.self.name)};
     }
+    const PromotionView view{inputs.self, inputs.peers, inputs.rules};
     if (facts.continues_alone && lacks_replica(inputs) &&
+        commits_need_replica(view.opening_durability()) &&
         std::ranges::find(plan.steps, Step(OpenForWrites{})) != plan.steps.end()) {
         std::erase(plan.steps, Step(RequireAcknowledgement{Durability::lossless}));
         plan.opens_alone = true;
@@ -186,7 +188,8 @@ Durability durability_of_new_term(const PromotionInputs& inputs)
     const bool commits_wait =
         self.semi_sync.source_active &&
         acknowledgement_is_as_wanted(self.semi_sync, Durability::lossless, {});
-    return self.read_only || has_promised || commits_wait ? inputs.rules.durability
+    const PromotionView view{inputs.self, inputs.peers, inputs.rules};
+    return self.read_only || has_promised || commits_wait ? view.opening_durability()
                                                           : Durability::available;
 }
 

@@ -3,6 +3,7 @@
 // The inputs of a promotion other than the facts read from the servers. Pure.
 #pragma once
 
+#include "lib/model/host/data_standing.h"
 #include "lib/model/notes/own_data.h"
 #include "lib/model/notes/power_loss.h"
 #include "lib/model/term/writer_record.h"
@@ -41,6 +42,8 @@ enum class Records {
 /// The durability setting, the cluster's records, and the operator's override.
 struct PromotionRules {
     Durability durability = Durability::available;
+    /// True if the parameter is not set.
+    bool is_durability_default = false;
     /// The last term; none before the first writer.
     std::optional<WriterRecord> record;
     /// Empty if every term is known to be recorded.
@@ -63,6 +66,12 @@ struct PromotionRules {
     bool has_lost_own = false;
     /// True if `self` has LastComparison::is_inherited.
     bool has_inherited_data = false;
+    /// What is on record about the rows of `self`, with durability=lossless.
+    std::optional<LastComparison> comparison;
+    std::optional<UncheckedTables> crash;
+    /// What somebody has written on `self` while it was read-only and the writer went on. The
+    /// other hosts would apply that later than `self` has, on top of newer rows.
+    std::string local_writes;
     /// True if the last writer's host lost power before its server had synced all commits.
     bool writer_lost_end = false;
     /// Every host of the database, whether it runs or not.
@@ -101,6 +110,17 @@ struct PromotionView {
     }
 
     [[nodiscard]] bool is_lossless() const { return rules.durability == Durability::lossless; }
+
+    /// What the new writer's commits wait for. A cluster that has run with the earlier default may
+    /// have no replica to wait for, so its writer changes over later (change_to_lossless.h).
+    [[nodiscard]] Durability opening_durability() const
+    {
+        const bool has_run_available = rules.record
+                                           ? rules.record->durability == Durability::available
+                                           : self.facts && !self.facts->read_only;
+        return rules.is_durability_default && has_run_available ? Durability::available
+                                                                : rules.durability;
+    }
 
     /// True if the cluster is a standby, and the promotion takes over from its external source.
     [[nodiscard]] bool is_cut_over() const

@@ -263,6 +263,36 @@ private:
     Proof proof_;
 };
 
+/// The last writer's rows are the measure of all others, until it loses power: MyISAM and Aria do
+/// not sync them. Its other crashes cost at most the statements that were under way.
+std::optional<Gap> gap_of_rows(const PromotionView& view)
+{
+    const auto& self = view.self.name;
+    const auto& term = view.rules.record;
+    const auto& crash = view.rules.crash;
+    if (view.was_writer(self)) {
+        const bool has_lost_power = crash && crash->lost_power_at > term->opened_at_ms / 1000;
+        return has_lost_power ? std::optional(
+                                    Gap{cat("the last writer ",
+                                            self,
+                                            " has lost power, so its MyISAM and Aria tables (",
+                                            join(crash->tables, ", "),
+                                            ") may lack committed rows"),
+                                        "let the other master take over, or check these tables",
+                                        false})
+                              : std::nullopt;
+    }
+    const auto doubt = term ? describe_doubt_of_data(view.rules.comparison, crash) : "";
+    return doubt.empty() ? std::nullopt
+                         : std::optional(
+                               Gap{cat(self, " may lack committed rows: ", doubt),
+                                   cat("while ",
+                                       term->writer,
+                                       " is the writer, run mmm_control compare or mmm_clone ",
+                                       self),
+                                   false});
+}
+
 } // namespace
 
 Proof prove_completeness(const PromotionView& view, const Transactions& reach)
@@ -278,6 +308,9 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
     if (auto gap = gap_of_records(view)) {
         gaps.push_back(*std::move(gap));
     }
+    if (auto gap = gap_of_rows(view)) {
+        gaps.push_back(*std::move(gap));
+    }
     if (!term || term->writer == view.self.name) {
         return gaps;
     }
@@ -288,6 +321,12 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
              keep_writer,
              false,
              true});
+    }
+    if (!view.rules.local_writes.empty()) {
+        gaps.push_back(
+            {describe_local_writes(view.self.name, view.rules.local_writes),
+             cat("let ", term->writer, " be the writer"),
+             false});
     }
     if (view.rules.has_inherited_data) {
         gaps.push_back(
@@ -320,6 +359,15 @@ std::vector<Gap> gaps_of_set_up(const PromotionView& view)
              cat("bring ", term->writer, " back")});
     }
     return gaps;
+}
+
+std::string describe_local_writes(const std::string& host, const std::string& writes)
+{
+    return cat(
+        "somebody has written on ",
+        host,
+        " while it was read-only, which can undo commits on the hosts that replicate from it: ",
+        writes);
 }
 
 Gap gap_of_other_data(const std::string& host, const PromotionView& view)

@@ -36,6 +36,9 @@ Proof prove_completeness(const PromotionView& view, const Transactions& reach);
 /// replicas.
 std::vector<Gap> gaps_of_set_up(const PromotionView& view);
 
+/// The sentence for PromotionRules::local_writes.
+std::string describe_local_writes(const std::string& host, const std::string& writes);
+
 /// The gap that a host leaves if has_other_data() (witnesses.h).
 Gap gap_of_other_data(const std::string& host, const PromotionView& view);
 

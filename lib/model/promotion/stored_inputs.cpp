@@ -36,6 +36,7 @@ public:
     {
         auto& rules = inputs_.rules;
         rules.durability = stored.durability;
+        rules.is_durability_default = stored.is_durability_default;
         rules.masters = stored.masters;
         rules.hosts =
             hosts_without_voters(stored.nodes, stored.voters, stored.masters, stored.running);
@@ -117,6 +118,19 @@ private:
         return texts_of({what, host})[host];
     }
 
+    /// The candidate's attribute, or its copy if somebody has just removed all attributes.
+    std::string kept_text_of(Stored what, const std::optional<OwnMemory>& own)
+    {
+        const auto& self = inputs_.self.name;
+        auto text = text_of(what, self);
+        if (!text.empty() || !own) {
+            return text;
+        }
+        const auto copy = own->notes.attributes.find(attribute_name(what, resource_));
+        return copy != own->notes.attributes.end() && text_of("kept", self).empty() ? copy->second
+                                                                                    : "";
+    }
+
     bool is_in_quarantine(const std::string& host)
     {
         const auto state = parse_host_state(text_of("state", host));
@@ -141,8 +155,12 @@ private:
             rules.reports[self.name] = own->notes.report();
             rules.has_lost_own = own->notes.must_leave_gap(self.facts->executed);
         }
-        const auto comparison = LastComparison::parse(text_of("compared", self.name));
+        const auto comparison = LastComparison::parse(kept_text_of("compared", own));
         rules.has_inherited_data = comparison && comparison->is_inherited;
+        if (needs_proof(rules.durability)) {
+            rules.comparison = comparison;
+            rules.crash = UncheckedTables::parse(kept_text_of("crashed", own));
+        }
         rules.unproven = parse_unproven(texts_of({"unproven"}));
         for (const auto& [host, report] : rules.reports) {
             if (report.is_unproven && view().answer_of(host) != nullptr) {

@@ -55,7 +55,8 @@ struct OwnMemory {
 struct StoredValues {
     std::string resource;
     Durability durability = Durability::available;
-    bool continues_alone = false; ///< the parameter without_replica=continue
+    bool is_durability_default = false; ///< the parameter is not set
+    bool continues_alone = false;       ///< without_replica=continue, by name or by default
     std::vector<std::string> masters = {};
     std::vector<std::string> voters = {};
     std::vector<std::string> nodes = {};   ///< all of the cluster, in it or not

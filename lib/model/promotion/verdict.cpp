@@ -35,18 +35,20 @@ void Verdict::add(const Gap& gap)
 
 void Verdict::check_semi_sync()
 {
-    if (view_.is_lossless() && !view_.self.facts->semi_sync.available) {
+    if (commits_need_replica(view_.opening_durability()) &&
+        !view_.self.facts->semi_sync.available) {
         refuse(
             cat("durability=lossless needs semi-synchronous replication, which the server of ",
                 view_.self.name,
-                " does not have; load its plugins, or set durability=available"));
+                " does not have; load its plugins, or set durability=available, with which a "
+                "failover can lose commits"));
     }
 }
 
 void Verdict::open(bool forgets_source)
 {
     if (view_.self.facts->semi_sync.available) {
-        plan.steps.emplace_back(RequireAcknowledgement{view_.rules.durability});
+        plan.steps.emplace_back(RequireAcknowledgement{view_.opening_durability()});
     }
     plan.steps.emplace_back(OpenForWrites{});
     if (forgets_source) {

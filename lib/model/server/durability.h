@@ -3,6 +3,7 @@
 // The parameters durability and without_replica.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string_view>
 
@@ -57,5 +58,28 @@ constexpr std::optional<WithoutReplica> parse_without_replica(std::string_view t
     }
     return text == "continue" ? std::optional(WithoutReplica::go_on) : std::nullopt;
 }
+
+/// The two parameters as the user has set them. An empty text is a parameter that is not set.
+struct DurabilityParameters {
+    std::string_view durability;
+    std::string_view without_replica;
+
+    /// A value that is not known counts as the safe one.
+    [[nodiscard]] constexpr Durability wanted() const
+    {
+        return parse_durability(durability).value_or(Durability::lossless);
+    }
+
+    /// True if the writer shall go on without a replica, in a cluster with so many hosts that can
+    /// acknowledge commits, the writer included. By default two hosts do, or the loss of either
+    /// would stop all writes. Who has asked for lossless himself gets what he has asked for.
+    [[nodiscard]] constexpr bool continue_with(std::size_t hosts) const
+    {
+        return wanted() == Durability::lossless &&
+               (without_replica.empty()
+                    ? durability.empty() && hosts <= 2
+                    : parse_without_replica(without_replica) == WithoutReplica::go_on);
+    }
+};
 
 } // namespace mmm::model

@@ -44,6 +44,8 @@ struct ClientSession {
     /// For how long its statement has run. The text says nothing of its effects: a SELECT may call
     /// a function that writes, and of a procedure the server shows only the current statement.
     std::optional<std::chrono::seconds> running = std::nullopt;
+    /// False if the session is idle, or runs a SELECT or SHOW that is not committing.
+    bool may_be_committing = false;
 };
 
 /// A transaction of InnoDB that has not begun to commit.

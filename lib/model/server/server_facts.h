@@ -78,6 +78,9 @@ struct ReplicationLink {
     /// Seconds_Behind_Master; the server does not know it while a thread is stopped.
     std::optional<std::int64_t> lag_seconds;
     bool uses_gtid = false;
+    /// MariaDB: true after START SLAVE UNTIL master_gtid_pos. The source then leaves transactions
+    /// out (following/ring_limit.h).
+    bool has_limit = false;
     /// The transactions written to the relay log (Gtid_IO_Pos, Retrieved_Gtid_Set). After a restart
     /// the server may have forgotten them; Server::read_relay_log() finds them again.
     Transactions received;

@@ -40,7 +40,15 @@ struct StepText {
     {
         const auto place = step.place ? cat(" from ", step.place->to_text(), " on") : "";
         const auto* delay = step.at_once ? " without a delay" : "";
-        return cat("replicate from ", step.host, " (", step.address, ")", place, delay);
+        return cat(
+            "replicate from ",
+            step.host,
+            " (",
+            step.address,
+            ")",
+            place,
+            delay,
+            step.limit.empty() ? "" : ", without its local writes that change data");
     }
 
     std::string operator()(const WaitUntilSourceApplied& step) const

@@ -86,6 +86,8 @@ struct ReplicateFrom {
     /// server's own position. Either `host` has just some of the transactions that originated here
     /// while read-only, or `host` was cloned and its binlog begins after the writer's position.
     Transactions known_own = {};
+    /// For the writer in a ring: a ring_limit(), or empty for none.
+    std::string limit = {};
 
     bool operator==(const ReplicateFrom&) const = default;
 };

@@ -46,6 +46,8 @@ struct CompareMonitor {
     /// Shows a line of progress, unless one was shown a moment ago.
     std::function<void(const std::string&)> tell;
     std::function<bool()> is_interrupted;
+    /// True if the servers shall rest for twice as long as each chunk of rows has taken.
+    bool is_gentle = false;
 };
 
 /// Runs a statement that reads a whole table, in a session of its own, for as long as the server

@@ -26,11 +26,13 @@ public:
         ComparedServer& reference,
         std::vector<ComparedHost>& hosts,
         const std::vector<std::string>& patterns,
+        const model::TablesInDoubt& in_doubt,
         const CompareMonitor& monitor)
         : reference_(reference)
         , hosts_(hosts)
         , patterns_(patterns)
         , unused_patterns_(patterns)
+        , in_doubt_(in_doubt)
         , monitor_(monitor)
     {
         const bool is_uniform = std::ranges::all_of(
@@ -140,7 +142,9 @@ private:
             }
         }
         for (const auto& [name, hosts] : readers) {
-            compare_rows(catalog->tables.at(name), hosts);
+            if (const auto& table = catalog->tables.at(name); in_doubt_.has(table)) {
+                compare_rows(table, hosts);
+            }
         }
     }
 
@@ -289,6 +293,7 @@ private:
     std::vector<ComparedHost>& hosts_;
     const std::vector<std::string>& patterns_;
     std::vector<std::string> unused_patterns_;
+    const model::TablesInDoubt& in_doubt_;
     const CompareMonitor& monitor_;
     model::JsonChecksum json_ = model::JsonChecksum::text;
     std::int64_t began_ms_ = uptime_ms();
@@ -302,9 +307,10 @@ Result<> compare_schemas(
     ComparedServer& reference,
     std::vector<ComparedHost>& hosts,
     const std::vector<std::string>& patterns,
+    const model::TablesInDoubt& in_doubt,
     const CompareMonitor& monitor)
 {
-    return SchemaComparison(reference, hosts, patterns, monitor).run();
+    return SchemaComparison(reference, hosts, patterns, in_doubt, monitor).run();
 }
 
 } // namespace mmm::control

@@ -19,12 +19,14 @@ struct ComparedHost {
     bool has_ended = false; ///< an omission says why
 };
 
-/// `patterns` are those of model::is_selected(). Errors: those of the reference's first queries;
-/// bad_parameter for a pattern that selects nothing.
+/// `patterns` are those of model::is_selected(). Only the rows of the tables `in_doubt` are read.
+/// Errors: those of the reference's first queries; bad_parameter for a pattern that selects
+/// nothing.
 Result<> compare_schemas(
     ComparedServer& reference,
     std::vector<ComparedHost>& hosts,
     const std::vector<std::string>& patterns,
+    const model::TablesInDoubt& in_doubt,
     const CompareMonitor& monitor);
 
 } // namespace mmm::control

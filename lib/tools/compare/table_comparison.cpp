@@ -72,6 +72,9 @@ public:
                     open, [&](TableOutcome* outcome) { fail(*outcome, compared.error()); });
                 return;
             }
+            if (monitor_.is_gentle) {
+                pause_for(std::chrono::milliseconds(2 * std::min(chunk_took_ms_, chunk_time_ms)));
+            }
             if (range.up_to.empty()) {
                 return;
             }

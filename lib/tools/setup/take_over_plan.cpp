@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/durability.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/server/version_rule.h"
 #include "lib/model/writer/host_facts.h"
@@ -437,8 +438,14 @@ private:
                    (contains(plan_.replicas, host.name) &&
                     model::why_no_source(host.server->facts).empty());
         };
-        if (is_lossless() && config_.top.text("without_replica") != "continue" &&
-            std::ranges::none_of(hosts_, acknowledges)) {
+        const auto if_given = [&](std::string_view name) {
+            return config_.top.given(name) ? config_.top.text(name) : std::string();
+        };
+        const auto durability = if_given("durability");
+        const auto without_replica = if_given("without_replica");
+        const bool continues =
+            model::DurabilityParameters{durability, without_replica}.continue_with(hosts_.size());
+        if (is_lossless() && !continues && std::ranges::none_of(hosts_, acknowledges)) {
             refuse(
                 "no other host could acknowledge commits, so with durability=lossless they would "
                 "wait; drop the databases of a host that is left out, or begin with \"durability "

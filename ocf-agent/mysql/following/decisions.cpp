@@ -282,10 +282,13 @@ Result<> complete_inputs(
 }
 
 model::Plan decide_ring(
-    const ocf::Call& call, const model::HostFacts& self, const std::vector<model::HostFacts>& peers)
+    const ocf::Call& call,
+    const model::HostFacts& self,
+    const std::vector<model::HostFacts>& peers,
+    const std::optional<model::RingOffers>& offers)
 {
     if (self.facts->uses_gtid) {
-        return model::plan_ring(self, peers);
+        return model::plan_ring(self, peers, offers);
     }
     const auto record =
         read_term_of(call, settings_of(call.parameters), self.name).value_or(std::nullopt);

@@ -7,6 +7,7 @@
 
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/promotion/decide.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/model/writer/plan.h"
@@ -39,7 +40,8 @@ Result<> complete_inputs(
 model::Plan decide_ring(
     const ocf::Call& call,
     const model::HostFacts& self,
-    const std::vector<model::HostFacts>& peers);
+    const std::vector<model::HostFacts>& peers,
+    const std::optional<model::RingOffers>& offers);
 
 /// Without GTID, adds to the record the binlog positions at which this host becomes writable. The
 /// other hosts need them to switch to it.

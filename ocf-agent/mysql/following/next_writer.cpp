@@ -93,9 +93,10 @@ void stop_receiving(
     auto server = connect_local(settings, call.deadline);
     auto facts =
         server ? (*server)->read_facts() : Result<model::ServerFacts>(std::move(server).error());
-    const bool follows_former = lock && is_last_promotion(call, promotion) && facts &&
-                                facts->uses_gtid && facts->read_only && facts->link &&
-                                !is_address_of(settings, facts->link->source_host, next_writer);
+    const bool follows_former =
+        lock && is_last_promotion(call, promotion) && facts && facts->uses_gtid &&
+        facts->read_only && facts->link &&
+        (facts->link->has_limit || !is_address_of(settings, facts->link->source_host, next_writer));
     if (!follows_former) {
         return;
     }
@@ -106,7 +107,8 @@ void stop_receiving(
         }
     }));
     if (stop_replica(**server, Threads::receiver) &&
-        !contains(call.environment.lists.demote, call.environment.node)) {
+        (facts->link->has_limit ||
+         !contains(call.environment.lists.demote, call.environment.node))) {
         turn_early(call, settings, **server, *facts, next_writer);
     }
 }

@@ -5,13 +5,17 @@
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/model/following/ring_limit.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/host_address.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
+#include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -195,16 +199,16 @@ private:
     model::OwnWriteScan scan_;
 };
 
-/// The ring: the writer gets what the other master wrote.
+/// A ring without a limit: the writer gets whatever the other master wrote.
 bool is_source_of(const Settings& settings, const std::string& host, const model::HostFacts& writer)
 {
     const auto& link = writer.facts->link;
     const auto address = host_address(settings, host);
-    return link && link->running() && address && link->source_host == *address;
+    return link && link->running() && !link->has_limit && address && link->source_host == *address;
 }
 
 /// All hosts shall have them, so that nobody is asked for them once the log is purged. MariaDB's
-/// stay where they are: each closed server has a domain of its own.
+/// stay where they are, or go round the ring: each closed server has a domain of its own.
 void tell_writer(
     const ocf::Call& call,
     const Settings& settings,
@@ -435,6 +439,63 @@ void settle_fetched_writes(
     if (self.facts->family == model::ServerFamily::mariadb && harmless != now.fetched) {
         now.fetched = harmless;
         remember_writes(resource, now);
+    }
+}
+
+std::string find_local_writes(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::PromotionInputs& inputs,
+    const model::ServerFacts& facts)
+{
+    const auto& term = inputs.rules.record;
+    if (!model::needs_ring_limit(facts, settings.durability) || !facts.read_only || !term ||
+        term->writer == inputs.self.name) {
+        return {};
+    }
+    const auto notes = read_host_notes(settings.resource).value_or({});
+    auto known = term->opened.merged_with(notes.rolled_back)
+                     .merged_with(model::Transactions::parse(notes.harmless.compared).value_or({}));
+    for (const auto& peer : inputs.peers) {
+        known = peer.facts ? known.merged_with(peer.facts->executed) : known;
+    }
+    if (known.covers(facts.executed.written_by(facts.identity))) {
+        return {};
+    }
+    auto self = inputs.self;
+    self.facts = facts;
+    auto writes = read_writes_of(facts.identity, call, settings, server, self, known);
+    if (!writes) {
+        return cat("unknown statements (", writes.error().message, ")");
+    }
+    // One that follows the writer's last transaction has the same place in the order on all hosts.
+    std::erase_if(*writes, [](const model::OwnWrite& write) {
+        return !write.changes_data || !write.is_overtaken;
+    });
+    return model::to_text(*writes);
+}
+
+void offer_to_ring(const ocf::Call& call, const Settings& settings, const model::HostFacts& self)
+{
+    const auto& resource = settings.resource;
+    if (!self.is_master || !call.environment.promotable || !self.facts->read_only ||
+        !model::needs_ring_limit(*self.facts, settings.durability)) {
+        return;
+    }
+    const auto offer =
+        model::ring_offer(*self.facts, read_host_notes(resource).value_or({}).harmless.own);
+    if (read_agent_state(resource).ring_offer == offer) {
+        return;
+    }
+    const auto told = cluster::PacemakerTools().set_private_attribute(
+        model::attribute_name("ring", resource),
+        offer.empty() ? "none" : offer,
+        call.deadline.within(hearsay_budget));
+    if (told) {
+        update_agent_state(resource, [&](AgentState& state) { state.ring_offer = offer; });
+    } else {
+        log::info(told.error().message);
     }
 }
 

@@ -48,6 +48,18 @@ bool pass_over_harmless_writes(
     const model::HostFacts& self,
     std::vector<model::HostFacts>& peers);
 
+/// Returns PromotionRules::local_writes for a candidate whose server has these `facts`. The monitor
+/// quarantines a host for such writes, but it may not have seen the last ones.
+std::string find_local_writes(
+    const ocf::Call& call,
+    const Settings& settings,
+    db::Server& server,
+    const model::PromotionInputs& inputs,
+    const model::ServerFacts& facts);
+
+/// For a read-only master's monitor: tells the writer its model::ring_offer(), if that has changed.
+void offer_to_ring(const ocf::Call& call, const Settings& settings, const model::HostFacts& self);
+
 /// MySQL: returns what the candidate wrote by itself and no other host has, if it changed no data.
 /// No later promotion has to wait for that.
 model::Transactions unshared_harmless_writes(

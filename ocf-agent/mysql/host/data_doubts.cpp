@@ -2,63 +2,150 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/data_doubts.h"
 
+#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/memory/kept_attributes.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <unistd.h>
 
 namespace mmm::mysql {
 
-void note_unchecked_crash(const ocf::Call& call, const Settings& settings)
+namespace {
+
+/// A large database takes days. The comparison ends by itself when a server goes away.
+constexpr std::chrono::hours longest_comparison{24 * 30};
+
+Result<std::string> read_own_mark(const ocf::Call& call, model::Stored what)
+{
+    const auto text = cluster::PacemakerTools().read_permanent_attribute(
+        model::attribute_name(what, call.environment.resource),
+        call.environment.node,
+        call.deadline.within(tool_budget));
+    RETURN_IF_ERROR(text);
+    return with_swept_copy(call, what, *text);
+}
+
+/// The writer is cleared by a comparison of all other hosts with it.
+void run_comparison(const std::string& resource, const std::string& host, bool is_writer)
+{
+    const auto lock = lock_comparison(resource, Deadline::after({}));
+    if (!lock) {
+        return;
+    }
+    std::vector<std::string> command{MMM_CONTROL_PROGRAM, cat("@", resource), "compare", "--auto"};
+    if (!is_writer) {
+        command.push_back(host);
+    }
+    log::notice(cat("comparing the tables of ", host, " that are in doubt"));
+    const auto ran = run_program(command, Deadline::after(longest_comparison));
+    if (ran) {
+        // Its other lines quote the keys of rows.
+        log::notice(cat("the comparison has ended with status ", ran->exit_status));
+    } else {
+        log::warning(cat(
+            "could not compare: ", ran.error().message, "; install the package with mmm_control"));
+    }
+    update_agent_state(resource, [](AgentState& state) {
+        state.comparisons = {state.comparisons.tries + 1, uptime_ms()};
+    });
+}
+
+} // namespace
+
+Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings)
 {
     const auto& environment = call.environment;
     const auto notes = read_host_notes(environment.resource);
+    const bool has_lost_power = !notes || notes->has_lost_power(this_boot());
     // A server removes its pid file as the last step of a clean shutdown.
-    const bool has_crashed = ::access(settings.pid_file.c_str(), F_OK) == 0 || !notes ||
-                             notes->has_lost_power(this_boot());
+    const bool has_crashed = has_lost_power || ::access(settings.pid_file.c_str(), F_OK) == 0;
     if (!has_crashed || !environment.promotable) {
-        return;
+        return {};
     }
-    const auto tables = find_tables_without_transactions(settings.datadir);
+    const auto tables = find_tables_without_transactions(settings.datadir).value_or({});
     const bool was_unsynced = notes && notes->may_lack_commits(this_boot());
-    if (!was_unsynced && (!tables || tables->empty())) {
-        return; // the monitor reports a data directory that cannot be read
+    if (!was_unsynced && tables.empty()) {
+        return {}; // the monitor reports a data directory that cannot be read
     }
-    const model::UncheckedTables crash{wall_clock(), tables.value_or({}), was_unsynced};
-    log::warning(
-        cat(environment.node, ": ", model::describe_crash(crash), ". Next: mmm_control compare"));
-    log::failure(cluster::PacemakerTools().set_permanent_attribute(
+    const auto text = read_own_mark(call, "crashed");
+    RETURN_IF_ERROR(text);
+    const auto earlier = model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{});
+    const model::UncheckedTables crash{
+        wall_clock(),
+        tables,
+        was_unsynced || earlier.was_unsynced,
+        has_lost_power && !tables.empty() ? wall_clock() : earlier.lost_power_at};
+    log::warning(cat(environment.node, ": ", model::describe_crash(crash)));
+    RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
         model::attribute_name("crashed", environment.resource),
         crash.to_text(),
         environment.node,
         call.deadline.within(tool_budget)));
+    // The configuration's file changes a moment later, and the host must not be ONLINE meanwhile.
+    return change_agent_state(environment.resource, [&](AgentState& state) {
+        state.difference = {{}, state.difference.differs, model::describe_crash(crash)};
+    });
 }
 
 CachedDifference ask_for_difference(
     const ocf::Call& call, const CachedDifference& known, const std::string& configuration)
 {
-    const auto& environment = call.environment;
-    if (!environment.promotable || configuration == known.configuration) {
+    if (!call.environment.promotable || configuration == known.configuration) {
         return known;
     }
-    const auto text = cluster::PacemakerTools().read_permanent_attribute(
-        model::attribute_name("compared", environment.resource),
-        environment.node,
-        call.deadline.within(tool_budget));
-    if (!text) {
-        log::info(text.error().message);
+    const auto compared = read_own_mark(call, "compared");
+    const auto crashed = compared ? read_own_mark(call, "crashed") : compared.error();
+    if (!crashed) {
+        log::info(crashed.error().message);
         return known;
     }
-    const auto comparison = model::LastComparison::parse(*text);
-    return {configuration, comparison && comparison->result == model::DataResult::differs};
+    const auto comparison = model::LastComparison::parse(*compared);
+    return {
+        configuration,
+        comparison && comparison->result == model::DataResult::differs,
+        model::describe_doubt_of_data(comparison, model::UncheckedTables::parse(*crashed))};
+}
+
+void compare_if_in_doubt(
+    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
+{
+    const auto& resource = settings.resource;
+    const auto state = read_agent_state(resource);
+    if (state.difference.doubt.empty() || !model::needs_proof(settings.durability)) {
+        if (state.comparisons != OwnComparisons{}) {
+            update_agent_state(resource, [](AgentState& now) { now.comparisons = {}; });
+        }
+        return;
+    }
+    const bool is_ready = facts.read_only
+                              ? sees_writer(state.role, facts) && state.host.checks.all_ok()
+                              : call.environment.expects_promoted();
+    // A difference has just been found by a comparison, which need not be repeated at once.
+    if (state.difference.differs && state.comparisons.tries == 0) {
+        update_agent_state(resource, [](AgentState& now) { now.comparisons = {2, uptime_ms()}; });
+        return;
+    }
+    const std::chrono::milliseconds waited(uptime_ms() - state.comparisons.ended_at_ms);
+    if (is_ready && waited >= model::pause_before_comparison(state.comparisons.tries) &&
+        lock_comparison(resource, Deadline::after({}))) {
+        log::failure(run_in_background(
+            "mmm-compare",
+            {},
+            [resource, host = call.environment.node, is_writer = !facts.read_only] {
+                run_comparison(resource, host, is_writer);
+            }));
+    }
 }
 
 Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)

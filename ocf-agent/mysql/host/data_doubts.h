@@ -4,6 +4,7 @@
 // (lib/model/host/data_standing.h).
 #pragma once
 
+#include "lib/model/server/server_facts.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
@@ -15,12 +16,17 @@ namespace mmm::mysql {
 
 /// Call this before the server starts. If the server has crashed, and has tables without
 /// transactions or did not sync its commits, records in the cluster that its tables are in doubt.
-/// A failure is logged.
-void note_unchecked_crash(const ocf::Call& call, const Settings& settings);
+/// Errors: those of Pacemaker's tools. The start of the server would remove the signs of the crash.
+Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings);
 
 /// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.
 CachedDifference ask_for_difference(
     const ocf::Call& call, const CachedDifference& known, const std::string& configuration);
+
+/// For the monitor, with durability=lossless. While this host's data is in doubt, it runs the
+/// comparison that can clear the host in the background, with growing pauses between the tries.
+void compare_if_in_doubt(
+    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
 
 /// For the writer: records that it has reused GTIDs that these hosts have. The record lasts until a
 /// host gets new data, or "mmm_control compare" finds the host's data equal.

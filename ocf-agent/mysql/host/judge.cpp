@@ -84,11 +84,7 @@ Answers gather(
         const auto versions = ask_versions(call, settings, state, *facts, answers.reach);
         answers.versions = versions == state.versions ? std::nullopt : std::optional(versions);
     }
-    const bool is_candidate =
-        facts != nullptr && facts->read_only && settings.is_master(call.environment.node);
-    answers.difference = is_candidate
-                             ? ask_for_difference(call, state.difference, configuration_stamp())
-                             : state.difference;
+    answers.difference = ask_for_difference(call, state.difference, configuration_stamp());
     answers.other_masters_there = other_masters_there(call, settings, state);
     // Last: on a slow host the trap period may end while the other questions are answered.
     answers.is_writer_absent = facts != nullptr && is_writer_absent(call, settings, state, *facts);
@@ -118,6 +114,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
                                                           model::Trouble::unfit,
                                                           &model::Doubt::trouble) > 0;
     seen.has_other_data = state.difference.differs;
+    seen.doubt_of_data = model::needs_proof(settings.durability) ? state.difference.doubt : "";
     seen.now = wall_clock();
     seen.uptime_ms = uptime_ms();
     seen.order = last_known_order(state);
@@ -397,7 +394,7 @@ model::AdminOrder current_order(const ocf::Call& call)
         return known;
     }
     const CachedOrder asked{
-        stamp, model::parse_admin_order(text->empty() ? swept_order(call) : *text), uptime_ms()};
+        stamp, model::parse_admin_order(with_swept_copy(call, "admin", *text)), uptime_ms()};
     update_agent_state(resource, [&](AgentState& current) { current.order = asked; });
     return asked.order;
 }
@@ -415,15 +412,12 @@ std::string configuration_stamp()
 bool note_order(const ocf::Call& call, const std::string& stamp, const std::string& text)
 {
     const CachedOrder read{
-        stamp, model::parse_admin_order(text.empty() ? swept_order(call) : text), uptime_ms()};
+        stamp, model::parse_admin_order(with_swept_copy(call, "admin", text)), uptime_ms()};
     bool is_new = false;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         is_new = last_known_order(state) != read.order;
         state.order = read;
     });
-    if (is_new) {
-        keep_attributes_soon(call);
-    }
     return is_new;
 }
 

@@ -238,7 +238,9 @@ void withdraw_notes_report(const ocf::Call& call)
 {
     if (call.environment.promotable) {
         const auto notes = read_host_notes(call.environment.resource).value_or({});
-        log::failure(tell_notes_report(call, {.last_term = notes.report().last_term}));
+        const bool is_lossless = model::needs_proof(settings_of(call.parameters).durability);
+        log::failure(tell_notes_report(
+            call, {.last_term = notes.report().last_term, .is_lossless = is_lossless}));
     }
 }
 
@@ -248,7 +250,8 @@ void report_notes(const ocf::Call& call, const Settings& settings)
     if (!call.environment.promotable || !notes || !is_noted_as_running(*notes)) {
         return;
     }
-    const auto report = notes->report();
+    auto report = notes->report();
+    report.is_lossless = model::needs_proof(settings.durability);
     if (report.to_text() == read_agent_state(settings.resource).notes.report) {
         return;
     }

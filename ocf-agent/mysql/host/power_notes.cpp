@@ -253,7 +253,8 @@ Result<> check_started_server(const ocf::Call& call, const Settings& settings, d
          // A server removes the relay log of what it has applied, whether that is synced or not.
          .relay_synced =
              log && log->relay_synced && log->synced && before->unsynced == model::Unsynced(),
-         .relay_files = !log || has_relay_files(log->relay_base, settings.datadir)});
+         .relay_files = !log || has_relay_files(log->relay_base, settings.datadir),
+         .has_followed = !before->term.is_last && before->seen_term.move != 0});
     start.doubts_relay_log = doubt != model::ReceivedDoubt::none;
     if (facts) {
         start.data = own_data(call, settings, *facts);

@@ -271,6 +271,7 @@ void want_doubts(
         state.promise.host_doubts,
         state.notes.doubts,
         state.alone.hold_doubts,
+        state.alone.default_doubts,
         state.logins.doubts,
         state.clients.doubts,
         state.try_doubts,

@@ -102,11 +102,27 @@ Result<> keep_attributes(const ocf::Call& call)
     }
     RETURN_IF_ERROR(
         change_notes(resource, [&](model::HostNotes& now) { now.attributes = *present; }));
+    // "mmm_control compare" waits for this.
+    if (const auto result = present->find(model::attribute_name("compared", resource));
+        result != present->end()) {
+        RETURN_IF_ERROR(cluster::PacemakerTools().set_private_attribute(
+            model::attribute_name("compared-copy", resource),
+            result->second,
+            call.deadline.within(tool_budget)));
+    }
     return !kept->empty() && present->empty() ? write_own_attribute(call, name, "") : Result<>();
 }
 
-void keep_attributes_soon(const ocf::Call& call)
+void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attributes)
 {
+    const auto& resource = call.environment.resource;
+    auto copies = read_host_notes(resource).value_or({}).attributes;
+    if (std::ranges::all_of(kept_attributes, [&](model::Stored what) {
+            const auto name = model::attribute_name(what, resource);
+            return model::value_of(attributes, name) == copies[name];
+        })) {
+        return;
+    }
     log::failure(run_in_background("mmm-notes", {}, [=] {
         const ocf::Call later{call.environment, call.parameters, Deadline::after(2 * tool_budget)};
         const auto lock = lock_upkeep(later.environment.resource, later.deadline);
@@ -116,16 +132,19 @@ void keep_attributes_soon(const ocf::Call& call)
     }));
 }
 
-std::string swept_order(const ocf::Call& call)
+std::string with_swept_copy(const ocf::Call& call, model::Stored what, const std::string& text)
 {
+    if (!text.empty()) {
+        return text;
+    }
     const auto& resource = call.environment.resource;
     auto copy =
-        read_host_notes(resource).value_or({}).attributes[model::attribute_name("admin", resource)];
+        read_host_notes(resource).value_or({}).attributes[model::attribute_name(what, resource)];
     const ocf::Call now{call.environment, call.parameters, Deadline::after(hearsay_budget)};
     if (copy.empty() || read_own_attribute(now, "kept").value_or("").empty()) {
         return copy;
     }
-    return read_own_attribute(now, "admin").value_or(copy); // both may just have been put back
+    return read_own_attribute(now, what).value_or(copy); // both may just have been put back
 }
 
 } // namespace mmm::mysql

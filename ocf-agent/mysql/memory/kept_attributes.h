@@ -6,6 +6,8 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/cluster/cluster_view.h"
+#include "lib/model/stored/stored_state.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <string>
@@ -16,11 +18,12 @@ namespace mmm::mysql {
 /// lock_upkeep(). Errors: those of the notes and of Pacemaker's tools; refused, without quorum.
 Result<> keep_attributes(const ocf::Call& call);
 
-/// The same in the background, for an order that has just been given.
-void keep_attributes_soon(const ocf::Call& call);
+/// The same in the background, if the host's attributes are not those of its copies.
+void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attributes);
 
-/// For a host without the attribute "admin": the order that is about to be put back, if any. A host
-/// that was set offline must not replicate meanwhile.
-std::string swept_order(const ocf::Call& call);
+/// Returns `text`, the value of this host's attribute, or else the copy that is about to be put
+/// back. A host that was set offline must not replicate meanwhile, nor one that differs get
+/// readers.
+std::string with_swept_copy(const ocf::Call& call, model::Stored what, const std::string& text);
 
 } // namespace mmm::mysql

@@ -8,6 +8,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/voters.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/alone.h"
 #include "lib/node/agent_state.h"
@@ -97,7 +98,59 @@ Result<> set_confirmation(const ocf::Call& call, bool confirms)
                     : tools.delete_permanent_attribute(name, node, deadline);
 }
 
+Result<std::size_t> count_hosts(const ocf::Call& call, const Settings& settings)
+{
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto nodes = tools.read_nodes(deadline);
+    RETURN_IF_ERROR(nodes);
+    const auto reported = tools.read_attribute_of_all(
+        model::attribute_name("bystander", settings.resource), deadline);
+    RETURN_IF_ERROR(reported);
+    auto bystanders = settings.bystanders;
+    std::vector<std::string> names;
+    for (const auto& node : *nodes) {
+        names.push_back(node.name);
+        if (const auto why = reported->find(node.name);
+            why != reported->end() && !why->second.empty()) {
+            bystanders.push_back(node.name);
+        }
+    }
+    return model::count_acknowledging_hosts(names, settings.voters, settings.masters, bystanders);
+}
+
+/// A count that fails leaves the last one in force.
+void recount_hosts(const ocf::Call& call, const Settings& settings)
+{
+    const auto at_ms = read_agent_state(settings.resource).alone.counted_at_ms;
+    if (settings.continues_alone == settings.continues_in_pair || !call.environment.promotable ||
+        (at_ms != 0 && uptime_ms() - at_ms < confirmation_interval_ms)) {
+        return;
+    }
+    const auto hosts = count_hosts(call, settings);
+    if (!hosts) {
+        log::info(cat("could not count the cluster's hosts: ", hosts.error().message));
+        return;
+    }
+    update_agent_state(settings.resource, [&](AgentState& state) {
+        state.alone.hosts = *hosts;
+        state.alone.counted_at_ms = uptime_ms();
+    });
+}
+
 } // namespace
+
+bool continues_alone(const ocf::Call& call, const Settings& settings)
+{
+    if (settings.continues_alone || !settings.continues_in_pair) {
+        return settings.continues_alone;
+    }
+    if (read_agent_state(settings.resource).alone.counted_at_ms == 0) {
+        recount_hosts(call, settings);
+    }
+    const auto& counted = read_agent_state(settings.resource).alone;
+    return counted.counted_at_ms != 0 && counted.hosts <= 2;
+}
 
 Result<> check_quorum(const ocf::Call& call)
 {
@@ -147,9 +200,10 @@ mark_current(const ocf::Call& call, const Settings& settings, const model::Serve
 void confirm_continue(
     const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
 {
+    recount_hosts(call, settings);
     // Without GTIDs nobody can tell whether a replica has all that was written alone.
     const bool confirms =
-        settings.continues_alone && facts.uses_gtid && call.environment.promotable;
+        continues_alone(call, settings) && facts.uses_gtid && call.environment.promotable;
     const auto at_ms = read_agent_state(settings.resource).alone.confirmed_at_ms;
     if (confirms ? at_ms != 0 && uptime_ms() - at_ms < confirmation_interval_ms : at_ms == 0) {
         return;

@@ -13,6 +13,10 @@
 
 namespace mmm::mysql {
 
+/// True if this host's parameters ask for without_replica=continue, by name or as the default of a
+/// cluster of two hosts. The monitors keep the number of hosts current.
+bool continues_alone(const ocf::Call& call, const Settings& settings);
+
 /// Errors: refused, without quorum; those of Pacemaker's tools.
 Result<> check_quorum(const ocf::Call& call);
 

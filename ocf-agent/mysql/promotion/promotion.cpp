@@ -8,6 +8,7 @@
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
+#include "lib/model/promotion/proof.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/term_store.h"
@@ -110,6 +111,8 @@ Result<model::PromotionInputs> gather_inputs(
     auto inputs = gather_promotion_inputs(call, settings, server, peers, relay_logs);
     if (inputs && inputs->unread_memory.empty()) {
         RETURN_IF_ERROR(complete_inputs(call, settings, server, *inputs));
+        inputs->rules.local_writes =
+            find_local_writes(call, settings, server, *inputs, *inputs->self.facts);
     }
     return inputs;
 }
@@ -206,6 +209,13 @@ Result<model::WriterRecord> begin_term(
     const model::ServerFacts& facts)
 {
     const auto& resource = call.environment.resource;
+    // A transaction that has held up the applier may have committed while the plan waited.
+    if (const auto writes = promotion.inputs.rules.loss_accepted.empty()
+                                ? find_local_writes(call, settings, server, promotion.inputs, facts)
+                                : "";
+        !writes.empty()) {
+        return Error{Errc::refused, model::describe_local_writes(call.environment.node, writes)};
+    }
     const auto log = server.read_binary_log();
     RETURN_IF_ERROR(log);
     const auto site = site_number_to_open(call, settings, promotion.inputs.rules.record);

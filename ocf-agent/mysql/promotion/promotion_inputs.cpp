@@ -16,6 +16,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>
@@ -134,7 +135,8 @@ model::StoredValues set_up_of(const ocf::Call& call, const Settings& settings)
     return {
         .resource = settings.resource,
         .durability = settings.durability,
-        .continues_alone = settings.continues_alone,
+        .is_durability_default = settings.is_durability_default,
+        .continues_alone = continues_alone(call, settings),
         .masters = settings.masters,
         .voters = settings.voters,
         .nodes = lists.all,
@@ -199,7 +201,12 @@ Result<PromotionInputs> gather_promotion_inputs(
     const auto reported = read_attributes(
         call,
         settings,
-        {{"current"}, {"notes"}, {"unproven"}, {"bystander"}, {"compared", call.environment.node}},
+        {{"current"},
+         {"notes"},
+         {"unproven"},
+         {"bystander"},
+         {"compared", call.environment.node},
+         {"crashed", call.environment.node}},
         stored.attributes,
         {[&] { others = ask(call, settings, peers, relay_logs); },
          [&] { terms = TermStore(settings).read(call.deadline, stored.nodes); },

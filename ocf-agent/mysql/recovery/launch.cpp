@@ -84,7 +84,11 @@ Launch::begin(const ocf::Call& call, const Settings& settings, std::optional<pid
         return Launch(*running, Recovery::commit, std::move(logs), false);
     }
     RETURN_IF_ERROR(check_for_obstacles(settings));
-    note_unchecked_crash(call, settings);
+    const auto noted = note_unchecked_crash(call, settings);
+    if (!noted && model::needs_proof(settings.durability)) {
+        return Error(noted.error()).during("recording that the server has crashed");
+    }
+    log::failure(noted);
     const auto recovery = prepare_recovery(call, settings);
     RETURN_IF_ERROR(recovery);
     const auto pid = launch_server(settings, *recovery);

@@ -10,6 +10,7 @@
 #include "lib/model/following/hold_up.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 
@@ -189,8 +190,8 @@ void turn_despite_hold_ups(
     std::atomic<bool> has_turned = false;
     const auto guard = [&] {
         Reliever reliever(call, settings, writer);
-        auto next_relief =
-            Deadline::after(settings.continues_alone ? time_to_go_alone : time_to_turn_freely);
+        auto next_relief = Deadline::after(
+            continues_alone(call, settings) ? time_to_go_alone : time_to_turn_freely);
         while (!has_turned && !call.deadline.passed()) {
             if (next_relief.passed()) {
                 if (const auto relieved = reliever.relieve(); !relieved) {

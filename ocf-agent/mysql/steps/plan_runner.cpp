@@ -128,7 +128,8 @@ public:
         pointed = change_role(
             settings_.resource, [](model::Role& role) { role.has_emptied_relay_log = true; });
         RETURN_IF_ERROR(pointed);
-        return (*this)(model::StartReplication{});
+        return step.limit.empty() ? (*this)(model::StartReplication{})
+                                  : server_.start_limited_replication(step.limit);
     }
 
     Result<> operator()(const model::MoveReceiver& step) const

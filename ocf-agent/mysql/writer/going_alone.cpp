@@ -15,6 +15,7 @@
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
+#include "ocf-agent/mysql/writer/default_durability.h"
 
 #include <poll.h>
 
@@ -181,7 +182,8 @@ model::HostFacts tend_alone(
     }
     const auto state = read_agent_state(settings.resource);
     if (state.role.commits_alone) {
-        const bool stays_alone = settings.continues_alone &&
+        // A third host that is added meanwhile has no data yet.
+        const bool stays_alone = settings.continues_in_pair &&
                                  !self.facts->semi_sync.source_enabled &&
                                  !has_replica_caught_up(call, settings, server, self) &&
                                  is_still_on_record(call, settings);
@@ -192,7 +194,7 @@ model::HostFacts tend_alone(
         return observe_local(settings, host, server);
     }
     const milliseconds waited(state.commits.unacknowledged_ms(*self.facts, uptime_ms()));
-    if (!settings.continues_alone || waited < model::usual_acknowledgement) {
+    if (waited < model::usual_acknowledgement || !continues_alone(call, settings)) {
         return self;
     }
     if (const auto done = go_alone(call, settings, server, self, waited); !done) {
@@ -247,7 +249,8 @@ void watch_acknowledgements(const ocf::Call& call, const Settings& settings)
             since_ms = uptime_ms();
         }
         const milliseconds waited(uptime_ms() - since_ms);
-        if (acknowledged && waited >= model::usual_acknowledgement) {
+        if (acknowledged && waited >= model::usual_acknowledgement &&
+            continues_alone(call, settings) && !is_still_available(settings.resource)) {
             try_alone(*acknowledged, waited);
         }
         ::poll(
@@ -259,7 +262,7 @@ void watch_acknowledgements(const ocf::Call& call, const Settings& settings)
 
 bool is_continuing_in_force(const ocf::Call& call, const Settings& settings)
 {
-    if (!settings.continues_alone) {
+    if (!continues_alone(call, settings)) {
         return false;
     }
     const auto members = members_that_confirm(call, settings);

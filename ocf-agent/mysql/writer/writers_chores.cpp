@@ -7,6 +7,9 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/following/ring_limit.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/model/writer/semi_sync_change.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
@@ -14,11 +17,13 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/admission.h"
 #include "ocf-agent/mysql/following/decisions.h"
+#include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 #include "ocf-agent/mysql/server/waiting_commits.h"
 #include "ocf-agent/mysql/steps/event_takeover.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
+#include "ocf-agent/mysql/writer/default_durability.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 #include "ocf-agent/mysql/writer/own_term.h"
 #include "ocf-agent/mysql/writer/writers_survey.h"
@@ -48,6 +53,21 @@ bool is_off_host_map(
     });
 }
 
+/// Offers that cannot be read count as unchanged.
+model::RingOffers read_ring_offers(const ocf::Call& call, const std::string& resource)
+{
+    const auto last = read_agent_state(resource).ring_offers;
+    auto offers =
+        cluster::PacemakerTools()
+            .read_attribute_of_all(
+                model::attribute_name("ring", resource), call.deadline.within(ring_budget))
+            .value_or(last);
+    offers.erase(call.environment.node);
+    std::erase_if(
+        offers, [](const auto& one) { return one.second.empty() || one.second == "none"; });
+    return {offers, offers != last};
+}
+
 /// The writer replicates from the other master as soon as that one follows it cleanly. Not tried at
 /// every monitor: a host that is cut off costs the whole budget.
 void keep_ring(
@@ -61,16 +81,26 @@ void keep_ring(
     std::erase(others, call.environment.node);
     const auto& link = self.facts->link;
     const bool runs = link && link->running();
-    if ((runs && !is_off_host_map(settings, others, *link)) ||
+    const bool needs_limit = model::needs_ring_limit(*self.facts, settings.durability);
+    const bool is_as_wanted =
+        runs && link->has_limit == needs_limit && !is_off_host_map(settings, others, *link);
+    if ((is_as_wanted && !needs_limit) ||
         (tried_at_ms != 0 && uptime_ms() - tried_at_ms < ring_interval_ms)) {
         return;
     }
     update_agent_state(
         settings.resource, [](AgentState& state) { state.ring_tried_at_ms = uptime_ms(); });
+    const auto offers = needs_limit && call.environment.promotable
+                            ? std::optional(read_ring_offers(call, settings.resource))
+                            : std::nullopt;
+    if (is_as_wanted && !(offers && offers->have_changed)) {
+        return;
+    }
     const auto peers = observe_hosts(settings, others, call.deadline.within(ring_budget));
     // A running link is replaced only if it leads to a master's old address, not to another server.
     if (runs && std::ranges::none_of(peers, [&](const model::HostFacts& peer) {
-            return peer.facts && peer.facts->identity.server_id == link->source.server_id;
+            return peer.facts ? peer.facts->identity.server_id == link->source.server_id
+                              : self.replicates_from(peer);
         })) {
         return;
     }
@@ -80,9 +110,13 @@ void keep_ring(
         return;
     }
     us.address = host_address(settings, us.name).value_or("");
-    const auto done = run_plan(decide_ring(call, us, peers), call, settings, server);
+    const auto plan = decide_ring(call, us, peers, offers);
+    const auto done = run_plan(plan, call, settings, server);
     if (!done) {
         log::warning(done.error().message);
+    } else if (offers && !plan.steps.empty()) {
+        update_agent_state(
+            settings.resource, [&](AgentState& state) { state.ring_offers = offers->by_host; });
     }
 }
 
@@ -181,7 +215,7 @@ void tend_waiting_commits(
                        " commits of clients wait for a replica, and go on waiting: ",
                        done.error().message));
     }
-    if (model::nobody_acknowledges(facts.semi_sync) && !settings.continues_alone &&
+    if (model::nobody_acknowledges(facts.semi_sync) && !continues_alone(call, settings) &&
         model::commits_need_replica(settings.durability)) {
         log::warning(
             cat(facts.semi_sync.waiting,
@@ -226,15 +260,16 @@ void tell_events(const ocf::Call& call, const Settings& settings, db::Server& se
 
 void do_writers_chores(
     const ocf::Call& call,
-    const Settings& settings,
+    const Settings& parameters,
     db::Server& server,
     const model::HostFacts& seen)
 {
-    keep_term(call, settings, server, *seen.facts);
+    keep_term(call, parameters, server, *seen.facts);
+    const auto settings = with_durability_for_now(call, parameters, seen);
     // Commits may have returned without a replica between the monitor's look and its lock.
     const auto state = read_agent_state(settings.resource);
     const bool may_be_alone =
-        settings.continues_alone || state.role.commits_alone || state.writer_watch.is_alone;
+        continues_alone(call, settings) || state.role.commits_alone || state.writer_watch.is_alone;
     const auto self = may_be_alone ? tend_alone(call, settings, server, seen.name) : seen;
     if (!self.facts || self.facts->read_only) {
         return;
@@ -250,7 +285,7 @@ void do_writers_chores(
         tell_events(call, settings, server);
     }
     static_cast<void>(remember_link_tls(settings, *self.facts));
-    keep_ring(call, settings, server, self);
+    keep_ring(call, parameters, server, self);
 }
 
 } // namespace mmm::mysql

@@ -18,14 +18,15 @@ HOST_SECONDS = 240
 
 
 def new_arguments(topology):
-    """The options of `mmm_config new`. Without --durability a lab has the agent's default. Pure."""
+    """The options of `mmm_config new`. Pure."""
     def named(names):
         return ",".join(f"{name}={topology.find(name).ip}" for name in names)
     vote = {"device": "--quorum-device", "voter": "--voter"}.get(topology.third_vote)
     return ["--masters", named(topology.masters), *(["--slaves", named(topology.slaves)] if topology.slaves else []),
             "--writer", topology.writer_ip, "--readers", ",".join(topology.reader_ips),
             *(["--max-silence", "3"] if topology.timing == "product" else []),
-            *([vote, named([ARBITER])] if vote else []), "--durability", topology.durability or "available"]
+            *([vote, named([ARBITER])] if vote else []),
+            *(["--durability", topology.durability] if topology.durability else [])]
 
 
 def site_files(kind, topology):

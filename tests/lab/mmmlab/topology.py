@@ -177,6 +177,8 @@ def build(names, masters=None, server="mariadb-10.11", durability="", params=(),
         raise UsageError(f"--durability is {' or '.join(DURABILITIES)}, not '{durability}'")
     _check_assignments("--param", params, r"[A-Za-z_][A-Za-z0-9_]*")
     _check_assignments("--my-cnf", my_cnf, r"[A-Za-z][A-Za-z0-9_-]*")
+    if server == "mysql-5.6":  # this build has no semi-synchronous plugin, so the product refuses its default
+        durability = durability or "available"
     return Topology(nodes, chosen, server, durability, tuple(params), tuple(my_cnf))
 
 

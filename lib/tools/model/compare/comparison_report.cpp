@@ -220,6 +220,25 @@ std::string comparison_json(const ComparisonReport& report)
         .compact();
 }
 
+void TablesInDoubt::add(
+    const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash)
+{
+    if (crash) {
+        are_those_without_transactions = true;
+        are_all = are_all || crash->was_unsynced;
+    }
+    if (comparison && comparison->result == DataResult::differs) {
+        named.insert(named.end(), comparison->differing.begin(), comparison->differing.end());
+        are_all = are_all || comparison->has_more || comparison->has_reused_gtids;
+    }
+}
+
+bool TablesInDoubt::has(const StoredTable& table) const
+{
+    return are_all || (are_those_without_transactions && table.lacks_transactions()) ||
+           contains(named, SchemaObject{table.name}.to_text());
+}
+
 std::optional<LastComparison> comparison_to_record(
     const std::optional<LastComparison>& before,
     const ComparisonReport& report,

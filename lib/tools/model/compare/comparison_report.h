@@ -47,7 +47,7 @@ struct HostComparison {
 struct ComparisonReport {
     std::string reference;
     bool is_standby = false;
-    bool is_limited = false; ///< by --tables
+    bool is_limited = false; ///< by --tables, or to the tables in doubt
     std::int64_t began_at = 0;
     std::int64_t seconds = 0;
     std::vector<HostComparison> hosts = {};
@@ -59,6 +59,20 @@ struct ComparisonReport {
 
 /// True if `patterns` is empty, or has "SCHEMA", "SCHEMA.*" or "SCHEMA.NAME".
 bool is_selected(const std::vector<std::string>& patterns, const TableName& name);
+
+/// The tables whose rows must be read to clear some hosts.
+struct TablesInDoubt {
+    bool are_all = false;
+    bool are_those_without_transactions = false;
+    std::vector<std::string> named = {}; ///< SchemaObject::to_text()
+
+    /// Adds what is on record about one host.
+    void
+    add(const std::optional<LastComparison>& comparison,
+        const std::optional<UncheckedTables>& crash);
+
+    [[nodiscard]] bool has(const StoredTable& table) const;
+};
 
 std::string comparison_text(const ComparisonReport& report);
 std::string comparison_json(const ComparisonReport& report);

@@ -374,6 +374,11 @@ private:
         case HostReason::flapping:
             return impossible(
                 host_.reason, cat("find out why, then mmm_control set_online ", host_.name));
+        case HostReason::data_in_doubt:
+            return impossible(
+                host_.reason,
+                roles_.writer().empty() ? cat("mmm_control set_online ", host_.name)
+                                        : cat("mmm_control compare ", host_.name));
         case HostReason::frozen:
             return impossible(host_.reason, "check the network and the parameter ping_ips");
         case HostReason::quarantine:
@@ -503,7 +508,7 @@ std::string_view meaning_of_score(int score)
         return "it is in AWAITING_RECOVERY";
     }
     if (score == score::differing) {
-        return "its data differs from the writer's";
+        return "its data differs from the writer's, or may differ after a crash";
     }
     if (score > score::cut_off_writer) {
         return "it is flapping: it recently left ONLINE too often";

@@ -23,7 +23,8 @@ StoredValues set_up_of(const ClusterView& view, const MmmView& roles)
     };
     StoredValues stored{
         .resource = roles.database,
-        .durability = parse_durability(parameter("durability")).value_or(Durability::available),
+        .durability = roles.without_replica.durability,
+        .is_durability_default = roles.without_replica.is_durability_default,
         .continues_alone = roles.without_replica.is_set,
         .masters = split(parameter("masters"), separators),
         .voters = split(parameter("voters"), separators)};
@@ -77,7 +78,8 @@ Result<>
 add_configuration(const ClusterConfiguration& configuration, bool has_source, StoredValues& stored)
 {
     const auto name = [&](Stored what) { return attribute_name(what, stored.resource); };
-    for (const auto what : std::to_array<Stored>({"gone", "back", "continue", "compared"})) {
+    for (const auto what :
+         std::to_array<Stored>({"gone", "back", "continue", "compared", "crashed"})) {
         stored.attributes.add({what}, permanent_of_all(configuration, name(what)));
     }
     const auto add = [&](Stored what) {

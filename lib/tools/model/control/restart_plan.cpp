@@ -200,9 +200,7 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
             return successor.error().message;
         }
     }
-    if (able < 2 && scene.roles.standby_of().empty() &&
-        value_of(scene.roles.definition.parameters, "durability") == "lossless" &&
-        !scene.roles.without_replica.continues()) {
+    if (able < 2 && scene.roles.standby_of().empty() && scene.roles.without_replica.waits()) {
         return cat(
             "with durability=lossless commits would block during the restart, because no other "
             "semi-sync replica would acknowledge them. Next: bring a replica back, or temporarily: "
@@ -317,6 +315,7 @@ judge_comeback(const RestartScene& scene, const Host& host, const std::vector<Fa
     const auto state =
         cat("it is ", to_text(host.state), host.reason.empty() ? "" : ": ", host.reason);
     if (why == HostReason::quarantine || why == HostReason::failed_applier ||
+        (why == HostReason::data_in_doubt && host.is_known_to_differ()) ||
         host.order.kind == AdminOrder::Kind::offline) {
         return {failed, state};
     }

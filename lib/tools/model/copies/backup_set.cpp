@@ -91,8 +91,8 @@ std::string why_data_is_partial(const Host& host)
     if (!host.filter.empty()) {
         return cat("its replication filters out changes (", host.filter, ")");
     }
-    if (host.is_known_to_differ()) {
-        return describe_difference(*host.comparison);
+    if (auto doubt = describe_doubt_of_data(host.comparison, host.crash); !doubt.empty()) {
+        return doubt;
     }
     return std::string(host.has_inherited_data() ? inherited_data_words : "");
 }

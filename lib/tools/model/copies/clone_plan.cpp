@@ -94,8 +94,7 @@ std::string when_writes_wait(
             return host.running && !host.promoted && host.bystander.empty() &&
                    (host.state == HostState::online || host.state == HostState::replication_delay);
         };
-        return look.is_lossless && !roles.without_replica.continues() &&
-               roles.standby_of().empty() &&
+        return look.is_lossless && roles.without_replica.waits() && roles.standby_of().empty() &&
                std::ranges::all_of(roles.hosts, [&](const Host& host) {
                    return acknowledges(host) == (host.name == name);
                });

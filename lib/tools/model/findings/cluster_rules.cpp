@@ -349,7 +349,8 @@ void check_versions(Review& at)
 
 void check_continue(Review& at)
 {
-    if (const auto& hosts = at.roles.without_replica.unconfirmed; !hosts.empty()) {
+    if (const auto& hosts = at.roles.without_replica.unconfirmed;
+        !hosts.empty() && at.roles.without_replica.waits()) {
         at.add(
             {"cluster",
              cat("without_replica=continue is not in force, so commits would wait for a replica: "

@@ -94,7 +94,7 @@ void check_unchecked_tables(Review& at, const Host& host)
     if (host.ring_write) {
         add(describe_ring_write(*host.ring_write), true);
     }
-    if (host.crash) {
+    if (host.crash && host.why() != HostReason::data_in_doubt) {
         add(describe_crash(*host.crash), host.promoted);
     }
     if (host.has_inherited_data() && !host.is_known_to_differ()) {
@@ -146,9 +146,12 @@ void check_comparison(Review& at, const Host& host)
     }
     found.cause += cat(" (compared ", when, ")");
     if (!host.promoted) {
-        if (host.mode == HostMode::master) {
-            found.cause += last.is_inherited ? ", so durability=lossless does not promote it"
-                                             : ", so it is the last choice for the writer";
+        const bool is_master = host.mode == HostMode::master;
+        if (needs_proof(at.roles.without_replica.durability)) {
+            found.cause += is_master ? ", so it serves no readers and is not promoted"
+                                     : ", so it serves no readers";
+        } else if (is_master) {
+            found.cause += ", so it is the last choice for the writer";
         }
         found.next =
             cat(compare, " lists the rows; fix them and compare again, or mmm_clone ", host.name);

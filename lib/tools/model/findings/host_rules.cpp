@@ -379,8 +379,9 @@ void check_lag(Review& at, const Host& host)
 
 void check_online(Review& at, const Host& host)
 {
-    if (at.seen.keeps_its_delay(host)) {
-        return;
+    const bool is_in_doubt = host.why() == HostReason::data_in_doubt;
+    if (at.seen.keeps_its_delay(host) || (is_in_doubt && host.is_known_to_differ())) {
+        return; // a difference has a rule of its own
     }
     otherwise<Obstacle::set_aside>(at, host);
     const bool is_shut_out =
@@ -388,6 +389,12 @@ void check_online(Review& at, const Host& host)
     if (host.state != HostState::online && host.reachable && !is_shut_out &&
         is_unexplained(at, host)) {
         Remark remark{host.name, state_with_reason(host), cat("mmm_control checks ", host.name)};
+        if (is_in_doubt) {
+            remark.next =
+                cat("the cluster compares by itself while there is a writer; to do it "
+                    "now: mmm_control compare ",
+                    host.name);
+        }
         if (host.running && host.state == HostState::hard_offline) { // behind the same firewall
             remark.because = {"writer_unreachable"};
         }

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether clients can write, and whether they could after the loss of the writer.
-#include "lib/model/server/durability.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/control/cut_over.h"
 #include "lib/tools/model/control/left_behind.h"
@@ -189,8 +188,7 @@ std::string way_without_a_replica(const Review& at, const Host& writer)
     }
     // In maintenance Pacemaker does not tell the agent of a new parameter.
     std::vector<std::string> commands;
-    if (parse_durability(value_of(at.roles.definition.parameters, "durability")) ==
-        Durability::lossless) {
+    if (at.roles.without_replica.waits()) {
         commands.push_back(cat("pcs resource update ", at.roles.database, " durability=available"));
     }
     if (at.view.status.maintenance_mode) {

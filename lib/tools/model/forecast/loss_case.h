@@ -68,9 +68,11 @@ struct LossCase {
         return !forecast.writer.empty() && forecast.writer != forecast.writer_before;
     }
 
+    /// True if commits wait for a replica without a time-out.
     [[nodiscard]] bool is_lossless() const
     {
-        return promotion.rules.durability == Durability::lossless;
+        return promotion.rules.durability == Durability::lossless &&
+               !now.roles.without_replica.is_still_available;
     }
 
     /// Null for a server that has not answered.

@@ -96,7 +96,7 @@ constexpr std::array table{
         .section = Section::top,
         .name = "durability",
         .type = choice,
-        .default_value = "available",
+        .default_value = "lossless",
         .choices = "lossless available",
         .here = "parameter durability of ocf:mmm:mysql",
         .taken_over = true,

@@ -154,11 +154,16 @@ fencing_in_words(const ClusterView& cluster, LocalTime local_time)
 
 StatusFact durability_fact(const MmmView& roles)
 {
-    const auto given = value_of(roles.definition.parameters, "durability");
+    const auto* label = "Durability";
+    if (roles.without_replica.durability == Durability::available) {
+        return {
+            label,
+            "available: a failover may lose the last commits; to lose none, set it to lossless"};
+    }
     return {
-        "Durability",
-        given.empty() || parse_durability(given) == Durability::available
-            ? "available: a failover may lose the last commits"
+        label,
+        roles.without_replica.is_still_available
+            ? "not yet lossless: a failover that cannot be verified waits for an operator"
             : "lossless"};
 }
 
