@@ -18,7 +18,7 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 *mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* alerts|leave [--yes|--dry-run] [--json]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _NETWORK_] [--existing]++
+*mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _ADDRESSES_] [--existing]++
 *mmm_config* grants --table++
 *mmm_config* directives++
 *mmm_config* variables++
@@ -114,8 +114,9 @@ that everybody may read or write are refused.
 		Prints an object with _take_over_ (true or false), _primary_, _text_, and the lists _obstacles_, _before_apply_ and _warnings_.
 
 *host*
-	Prepares this host for the cluster. It creates the agent's and the replication account, outside the binary log, and writes
-	their passwords to /etc/mmm-ha/credentials.cnf. It writes the server's settings to zz-mmm.cnf, and restarts the server if they
+	Prepares this host for the cluster. It creates the agent's and the replication account for each host's address, outside the
+	binary log, drops those for whole networks and for hosts that have left, and writes their passwords to
+	/etc/mmm-ha/credentials.cnf. It gives the server a certificate in /etc/mysql/mmm-ha, unless it has your own. It writes the server's settings to zz-mmm.cnf, and restarts the server if they
 	are new. It keeps systemd from starting the server, removes the distribution's example cluster, and sets the password of
 	the user hacluster. Then it runs the agent's preflight on this and the other servers, and names each fault. The server's
 	data is not changed. If cluster.conf has new passwords, the accounts get them.
@@ -123,7 +124,8 @@ that everybody may read or write are refused.
 	A server that has tables, a source or replicas is in use. It keeps its role, its server_id and its unit until *apply*, and is
 	restarted only for what cannot wait, such as a binary log.
 
-	On the machine of the third vote it only allows pcs to log in, and starts corosync-qnetd on a quorum device.
+	On the machine of the third vote it only allows pcs to log in, starts corosync-qnetd on a quorum device, and takes the secrets
+	that the machine does not need out of cluster.conf.
 
 *cluster*
 	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if cluster.conf has them, starts
@@ -224,8 +226,8 @@ that everybody may read or write are refused.
 	*--monitor-user* _NAME_
 		Also creates a monitoring account for *mmm_agentx*(8) and *mmm_metrics*(8), usually mmm_monitor.
 
-	*--from* _NETWORK_
-		The accounts' host pattern, like _192.168.0.%_. Default: any host.
+	*--from* _ADDRESSES_
+		The addresses of the cluster's hosts, with commas between them. Without it the statements have a placeholder.
 
 	*--existing*
 		The accounts exist already, for example from MMM. They only get the privileges that they lack.

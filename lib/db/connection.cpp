@@ -3,9 +3,11 @@
 #include "lib/db/connection.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/state_file.h"
 #include "lib/db/client_library.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/model/server/server_text.h"
 #include "lib/model/stored/stored_state.h"
 
@@ -63,6 +65,18 @@ unsigned error_after_login(MYSQL* mysql)
 {
     const unsigned number = client_library().number_of_error(mysql);
     return number == client_tls_failed ? client_server_lost : number;
+}
+
+/// MariaDB's library reports an error that comes before the TLS handshake, such as "too many
+/// connections", as a failure to connect, and has the server's number only in its text.
+unsigned error_of_login(MYSQL* mysql)
+{
+    constexpr std::string_view before_number = "error cannot be verified: ";
+    const unsigned number = client_library().number_of_error(mysql);
+    const std::string_view message = client_library().error(mysql);
+    const auto at = message.find(before_number);
+    const auto rest = at == std::string_view::npos ? "" : message.substr(at + before_number.size());
+    return parse_number<unsigned>(rest.substr(0, rest.find(' '))).value_or(number);
 }
 
 unsigned whole_seconds(Deadline deadline)
@@ -290,8 +304,11 @@ Result<Connection> Connection::connect(
                                   0) != nullptr;
     if (!is_logged_in ||
         client_library().real_query(mysql, session_settings, std::strlen(session_settings)) != 0) {
-        error_number = is_logged_in || patience.passed() ? error_after_login(mysql)
-                                                         : client_library().number_of_error(mysql);
+        error_number =
+            is_logged_in || patience.passed() ? error_after_login(mysql) : error_of_login(mysql);
+        const bool was_verified_before = error_number == client_tls_failed &&
+                                         endpoint.tls == Tls::required &&
+                                         endpoint.tls_ca == trusted_authorities;
         return Error{
             kind_of(error_number),
             cat("could not connect to ",
@@ -299,7 +316,11 @@ Result<Connection> Connection::connect(
                 " as ",
                 account.user,
                 ": ",
-                client_library().error(mysql))};
+                client_library().error(mysql),
+                was_verified_before
+                    ? "; that server has shown a certificate of the cluster before: type "
+                      "\"mmm_config host\" there, and restart it"
+                    : "")};
     }
     std::string_view version = client_library().get_server_info(mysql);
     if (version.starts_with(replication_version_hack)) {
@@ -344,6 +365,40 @@ Result<Connection> Connection::connect_as_demanded(
     return again ? std::move(again) : std::move(plain);
 }
 
+/// Servers log failed handshakes, and count them against a host. So only a certificate that ends in
+/// the year 9999 is tried, as ours do, and one that has failed only once an hour.
+Connection Connection::verified_if_possible(
+    const Endpoint& endpoint, const Account& account, Deadline deadline) &&
+{
+    constexpr std::int64_t seconds_of_hour = 3600;
+    const auto status = query("SHOW STATUS LIKE 'Ssl\\_server\\_not\\_after'");
+    const auto end = status ? status->text(0, "Value") : "";
+    const auto failure_note = model::stored_path("unverified-R", endpoint.address);
+    const StateValues attempt{
+        {"certificate", end},
+        {"authorities", cat(version_of(endpoint.tls_ca).value_or(FileVersion()).written_ns)},
+        {"hour", cat(wall_clock() / seconds_of_hour)}};
+    if (end.find(" 9999 ") == std::string::npos || read_state_file(failure_note) == attempt) {
+        return std::move(*this);
+    }
+    auto strict = endpoint;
+    strict.tls = Tls::required;
+    unsigned error_number = 0;
+    auto verified = connect(strict, account, deadline, error_number);
+    // Only root can write the notes.
+    if (verified && verified->is_encrypted()) {
+        static_cast<void>(write_public_state_file(
+            model::stored_path("verified-R", endpoint.address),
+            {{"since", cat(wall_clock())}},
+            Lasting::durable));
+        return *std::move(verified);
+    }
+    if (error_number == client_tls_failed) {
+        static_cast<void>(write_state_file(failure_note, attempt));
+    }
+    return std::move(*this);
+}
+
 Result<Connection>
 Connection::open(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
@@ -365,6 +420,10 @@ Result<Connection> Connection::open(
         auto plain = endpoint;
         plain.tls = Tls::off;
         return connect(plain, account, deadline, error_number);
+    }
+    if (connection && endpoint.tls == Tls::preferred && !endpoint.tls_ca.empty() &&
+        connection->is_encrypted()) {
+        return std::move(*connection).verified_if_possible(endpoint, account, deadline);
     }
     // MariaDB's library goes on in plain text when the server has no TLS, whatever it was told.
     if (connection && over_network && endpoint.tls == Tls::required &&

@@ -30,8 +30,9 @@ struct Endpoint {
     std::string address;
     unsigned port = 3306;
     Tls tls = Tls::off;
-    /// CA file, used with Tls::required only. The server's certificate must be signed by one of
-    /// these authorities and must name the address. If empty, any certificate is accepted.
+    /// CA file. With Tls::required the server's certificate must be signed by one of these
+    /// authorities and must name the address. If empty, any certificate is accepted. With
+    /// Tls::preferred it is only noted whether that is so (cluster_authority.h).
     std::string tls_ca = {};
     /// The client's certificate and key files, used whenever there is TLS. Empty for none.
     std::string tls_certificate = {};
@@ -130,6 +131,10 @@ private:
         const Account& account,
         Deadline deadline,
         unsigned& error_number);
+
+    /// Returns a verified connection in place of this one, if the server allows that.
+    Connection
+    verified_if_possible(const Endpoint& endpoint, const Account& account, Deadline deadline) &&;
 
     std::unique_ptr<Handle> handle_;
 };

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/model/server/filters.h"
 
 namespace mmm::db {
@@ -44,7 +45,50 @@ model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view 
     model::TlsFiles files{text("CA_File"), text("CA_Path"), text("Cert"), text("Key")};
     // Without files, MariaDB's verification is the one by password, which the agent sets.
     files.verifies = !files.empty() && text("Verify_Server_Cert") == "Yes";
-    return files;
+    // Nor is the cluster's authority a choice of the site: it depends on the source.
+    const bool is_ours = files.ca == trusted_authorities && files.certificate.empty();
+    return is_ours ? model::TlsFiles() : files;
+}
+
+std::optional<model::TlsFiles> tls_files_for(const Source& source)
+{
+    constexpr std::chrono::milliseconds time_for_login{1000};
+    if (!source.tls.empty()) {
+        return source.tls;
+    }
+    const Endpoint plain{
+        .socket = {},
+        .address = source.address,
+        .port = source.port,
+        .connect_limit = time_for_login};
+    const auto endpoint = with_cluster_authority(plain);
+    if (endpoint.tls_ca.empty()) {
+        return std::nullopt;
+    }
+    if (endpoint.tls == Tls::preferred) { // a login finds out whether it has a certificate by now
+        static_cast<void>(
+            Connection::open(endpoint, source.account, Deadline::after(time_for_login)));
+    }
+    return with_cluster_authority(plain).tls == Tls::required
+               ? model::TlsFiles{.ca = trusted_authorities, .verifies = true}
+               : model::TlsFiles();
+}
+
+std::string renewed_tls_options(
+    Server& server, const Connection& connection, std::string_view prefix, const Account& account)
+{
+    if (!version_of(trusted_authorities)) {
+        return {};
+    }
+    const auto facts = server.read_facts();
+    if (!facts || !facts->link || !facts->link->tls.empty()) {
+        return {};
+    }
+    const auto files = tls_files_for(
+        {.address = facts->link->source_host,
+         .port = facts->link->source_port,
+         .account = account});
+    return files ? tls_file_options(connection, prefix, *files) : "";
 }
 
 std::string tls_file_options(

@@ -5,6 +5,7 @@
 
 #include "lib/db/connection.h"
 #include "lib/db/rows.h"
+#include "lib/db/server.h"
 #include "lib/model/server/server_facts.h"
 
 #include <string>
@@ -17,6 +18,16 @@ std::string parse_filter(const Rows& status, std::size_t row, const Rows& variab
 
 /// Builds ReplicationLink::tls. `source` is the prefix of the column names: "Master" or "Source".
 model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view source);
+
+/// Returns the files for a link to this source: those that it names, else the cluster's authority
+/// if the source has shown a certificate of it. Empty files are to replace those of an earlier
+/// link. Nothing if this host has no TLS files at all.
+std::optional<model::TlsFiles> tls_files_for(const Source& source);
+
+/// Returns the options with which the server's present link gets tls_files_for() its source; empty
+/// if it has files of the site's.
+std::string renewed_tls_options(
+    Server& server, const Connection& connection, std::string_view prefix, const Account& account);
 
 /// Returns the TLS file options for CHANGE MASTER or CHANGE REPLICATION SOURCE, each with ", " in
 /// front. `prefix` is "MASTER_" or "SOURCE_".

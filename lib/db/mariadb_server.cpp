@@ -96,7 +96,8 @@ public:
             cat("CHANGE MASTER TO MASTER_USER=",
                 connection().quoted(account.user),
                 ", MASTER_PASSWORD=",
-                connection().quoted(account.password)));
+                connection().quoted(account.password),
+                renewed_tls_options(*this, connection(), "MASTER_", account)));
     }
 
     Result<> start_applier() override;
@@ -344,6 +345,7 @@ Result<> MariadbServer::set_source(const Source& source)
         return std::move(set).error().during("setting the GTID set at which replication resumes");
     }
     const auto& version = connection().server_version();
+    const auto files = tls_files_for(source);
     const auto change =
         cat("CHANGE MASTER TO MASTER_HOST=",
             connection().quoted(source.address),
@@ -354,9 +356,9 @@ Result<> MariadbServer::set_source(const Source& source)
             ", MASTER_PASSWORD=",
             connection().quoted(source.account.password),
             ", MASTER_USE_GTID=slave_pos, MASTER_CONNECT_RETRY=1, MASTER_HEARTBEAT_PERIOD=1",
-            source.tls.empty()
-                ? tls_options(version, version_of_source(version, source))
-                : cat(", MASTER_SSL=1", tls_file_options(connection(), "MASTER_", source.tls)),
+            files ? tls_file_options(connection(), "MASTER_", *files) : "",
+            files && !files->empty() ? ", MASTER_SSL=1"
+                                     : tls_options(version, version_of_source(version, source)),
             source.at_once ? ", MASTER_DELAY=0" : "");
     auto changed = execute_with_password(connection(), change);
     // A power cut may leave master.info or relay-log.info empty, and the server takes no source

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/db/common_server.h"
 #include "lib/db/error_codes.h"
+#include "lib/db/link_options.h"
 #include "lib/db/log_events.h"
 #include "lib/db/mysql_answers.h"
 #include "lib/db/mysql_cut_transaction.h"
@@ -95,6 +96,7 @@ public:
                 dialect_.source_option,
                 "PASSWORD=",
                 connection().quoted(account.password),
+                renewed_tls_options(*this, connection(), dialect_.source_option, account),
                 dialect_.own_channel));
     }
 

@@ -125,7 +125,8 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
                 " to start from; point replication at that host by hand, or set gtid_mode=ON "
                 "on all hosts")};
     }
-    const auto tls = source.tls.empty() ? both_offer_tls(connection, source) : Result(true);
+    const auto files = tls_files_for(source);
+    const auto tls = files && !files->empty() ? Result(true) : both_offer_tls(connection, source);
     RETURN_IF_ERROR(tls);
     SourceOptions options{
         connection.quoted(source.address),
@@ -135,8 +136,8 @@ Result<> point_at_source(Connection& connection, const MysqlDialect& dialect, co
         *tls,
         source.at_once};
     options.is_for_receiver = source.is_for_receiver;
-    if (!source.tls.empty()) {
-        options.tls_files = tls_file_options(connection, dialect.source_option, source.tls);
+    if (files) {
+        options.tls_files = tls_file_options(connection, dialect.source_option, *files);
     }
     if (!*by_gtid) {
         options.log_file = connection.quoted(source.place->file);

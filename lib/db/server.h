@@ -43,7 +43,7 @@ struct Source {
     /// because the source refuses that position. model::ReplicateFrom::known_own has the two cases
     /// in which a source does so.
     model::Transactions known_own = {};
-    /// Without files, the link uses TLS if both servers have it, and verifies no certificate.
+    /// Without files: TLS if both servers have it, verified as cluster_authority.h describes.
     model::TlsFiles tls = {};
     /// Only the receiver is stopped, and the relay log stays (model::MoveReceiver).
     bool is_for_receiver = false;

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/model/server/outside_source.h"
 
 #include <algorithm>
@@ -122,7 +123,7 @@ Settings settings_of(const ocf::Parameters& parameters)
 
 db::Endpoint endpoint_at(const Settings& settings, const std::string& address)
 {
-    return {
+    const db::Endpoint endpoint{
         .socket = {},
         .address = address,
         .port = settings.port,
@@ -130,6 +131,7 @@ db::Endpoint endpoint_at(const Settings& settings, const std::string& address)
         .tls_ca = settings.tls.ca,
         .tls_certificate = settings.tls.certificate,
         .tls_key = settings.tls.key};
+    return settings.tls.empty() ? db::with_cluster_authority(endpoint) : endpoint;
 }
 
 db::Endpoint encrypted_if_offered(db::Endpoint endpoint)

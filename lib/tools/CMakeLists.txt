@@ -38,14 +38,16 @@ mmm_library(mmm_tool_adapters
     adapters/cib_change.cpp adapters/cib_tools.cpp adapters/temporary_resources.cpp adapters/corosync_file.cpp)
 target_link_libraries(mmm_tool_adapters PUBLIC mmm_tools_model mmm_cluster_view mmm_config mmm_db PRIVATE LibXml2::LibXml2)
 
-mmm_library(mmm_tls adapters/tls/digest.cpp adapters/tls/identity.cpp adapters/tls/openssl_error.cpp adapters/tls/stream.cpp)
+mmm_library(mmm_tls
+    adapters/tls/authority.cpp adapters/tls/digest.cpp adapters/tls/identity.cpp adapters/tls/openssl_error.cpp adapters/tls/stream.cpp)
 target_link_libraries(mmm_tls PUBLIC mmm_base PRIVATE PkgConfig::OPENSSL)
 
 mmm_library(mmm_setup
     setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
     setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp
-    setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp)
-target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE PkgConfig::CRYPT)
+    setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp
+    setup/account_look.cpp setup/member_accounts.cpp setup/server_certificate.cpp)
+target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE mmm_tls PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)
 target_link_libraries(mmm_observe PUBLIC mmm_node mmm_tool_adapters Threads::Threads)

@@ -10,6 +10,7 @@
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/account_look.h"
 #include "lib/tools/setup/host_hand_over.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
@@ -389,6 +390,15 @@ Outcome apply(
         for (auto& example : missing_devices(wanted.config, comparison->current)) {
             reasons.push_back(cat("for instance: ", example));
         }
+    }
+    if (const auto lacking = hosts_without_accounts_for(wanted.config, hosts.joining, host);
+        !lacking.empty()) {
+        reasons.push_back(
+            cat("could not apply the files: the cluster's accounts do not work from ",
+                join(hosts.joining, " and "),
+                " yet; first, with this cluster.conf, on ",
+                join(lacking, ", "),
+                ": mmm_config host"));
     }
     if (ends_standby(wanted, *status)) {
         reasons.emplace_back("could not apply the files: they name no source, but the cluster is a "

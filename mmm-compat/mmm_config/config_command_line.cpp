@@ -334,7 +334,7 @@ private:
         added.add(
             "--from",
             &names_.network,
-            "the hosts that the accounts log in from, like 192.168.0.%; % when not given");
+            "the addresses of the cluster's hosts, with commas between them");
         added.add(
             "--existing",
             &names_.exist,

@@ -27,7 +27,7 @@ config::MmmFileContents parsed(std::string_view text, const std::string& path)
 
 NewPasswords passwords_of(const std::optional<std::string>& text, const std::string& path)
 {
-    NewPasswords passwords{random_password(), random_password(), random_password()};
+    NewPasswords passwords{random_password(), random_password(), random_password(), random_word()};
     if (!text) {
         return passwords;
     }
@@ -39,6 +39,9 @@ NewPasswords passwords_of(const std::optional<std::string>& text, const std::str
     }
     if (config.top.given("cluster_password")) {
         passwords.cluster = config.top.text("cluster_password");
+    }
+    if (config.top.given("tls_secret")) {
+        passwords.tls = config.top.text("tls_secret");
     }
     return passwords;
 }
@@ -141,6 +144,7 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
     if (!config.top.given("cluster_password")) {
         own += cat("cluster_password ", passwords.cluster, "\n");
     }
+    own += config.top.given("tls_secret") ? "" : tls_secret_text(passwords);
     return cat(
         "# Made of MySQL-MMM's files by \"mmm_config new\". Every host has the same file. It "
         "holds\n"

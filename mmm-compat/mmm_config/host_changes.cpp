@@ -49,6 +49,10 @@ public:
                 has_removed = true;
             }
         }
+        if (has_removed && change_.next.empty()) {
+            change_.next = "next: \"mmm_config host\" on each host, which drops the accounts of "
+                           "the host that has left\n";
+        }
         if (has_removed && config_.hosts.size() == 2 && !model::third_vote_of(config_)) {
             change_.lines.emplace_back(
                 "  only two hosts remain, and they cannot distinguish a dead peer from a network "
@@ -336,7 +340,7 @@ private:
     void tell_of_masters()
     {
         change_.next = "the masters have changed, so their auto_increment settings must change; "
-                       "next: \"mmm_config host\" on each master, then mmm_control restart --all\n";
+                       "next: \"mmm_config host\" on each host, then mmm_control restart --all\n";
     }
 
     const model::MmmConfig& config_;

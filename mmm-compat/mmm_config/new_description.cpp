@@ -176,6 +176,17 @@ std::string votes_and_fencing_text(const NewCluster& cluster)
     return text;
 }
 
+std::string tls_secret_text(const NewPasswords& passwords)
+{
+    if (passwords.tls.empty()) {
+        return {};
+    }
+    return cat(
+        "\n# The servers' certificates are signed with it.\ntls_secret              ",
+        passwords.tls,
+        "\n");
+}
+
 std::string rebuild_text(const NewCluster& cluster)
 {
     return cat(
@@ -225,6 +236,7 @@ durability              )",
 cluster_password        )",
             passwords.cluster,
             "\n",
+            tls_secret_text(passwords),
             rebuild_text(cluster),
             cluster_name_text(cluster),
             votes_and_fencing_text(cluster),

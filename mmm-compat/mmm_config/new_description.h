@@ -61,7 +61,11 @@ struct NewPasswords {
     std::string agent;
     std::string replication;
     std::string cluster;
+    std::string tls = {}; ///< the directive tls_secret
 };
+
+/// The directive tls_secret with its comment; empty without a secret.
+std::string tls_secret_text(const NewPasswords& passwords);
 
 /// "mmm-M1", with a hyphen for each character that cluster_name does not allow. At most 32
 /// characters, which every pcs accepts.

@@ -6,9 +6,11 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/db/connection.h"
+#include "lib/model/server/applier_settings.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/tools/model/control/restart_changes.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/account_look.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/interim_settings.h"
@@ -63,7 +65,7 @@ public:
               &Look::find_files,      &Look::find_accounts,       &Look::find_privileges,
               &Look::find_expiry,     &Look::read_files,          &Look::find_origins,
               &Look::look_at_machine, &Look::find_running_member, &Look::find_use,
-              &Look::find_semi_sync,  &Look::find_taken_users}) {
+              &Look::find_semi_sync,  &Look::find_taken_users,    &Look::find_certificates}) {
             RETURN_IF_ERROR((this->*step)());
         }
         return std::move(situation_);
@@ -250,15 +252,20 @@ private:
 
     Result<> find_accounts()
     {
-        const auto wanted = wanted_accounts(config_);
         const auto login = agent_login(config_);
-        RETURN_IF_ERROR(wanted);
         RETURN_IF_ERROR(login);
         const auto there = ask(std::string(all_accounts));
         RETURN_IF_ERROR(there);
-        account_of_replicas_ = wanted->back();
         const auto lines = split(*there, "\n");
         situation_.server.accounts = lines;
+        const auto as_root = [this](const std::string& statement) { return ask(statement); };
+        auto use = find_account_use(
+            {config_, host_, situation_.name, installation_.client, as_root, has_database_}, lines);
+        RETURN_IF_ERROR(use);
+        situation_.account_use = *std::move(use);
+        const auto wanted = wanted_accounts(config_, situation_.account_use);
+        RETURN_IF_ERROR(wanted);
+        user_of_replicas_ = wanted->back().substr(0, wanted->back().find('@') + 1);
         const auto schemas =
             ask("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN "
                 "('mysql', 'sys', 'information_schema', 'performance_schema', 'test') LIMIT 1");
@@ -294,7 +301,7 @@ private:
             for (const auto& line : split(*grants, "\n")) {
                 std::ranges::move(model::privileges_in_grant(line), std::back_inserter(granted));
             }
-            const auto needed = account == account_of_replicas_
+            const auto needed = account.starts_with(user_of_replicas_)
                                     ? model::replication_privileges(series)
                                     : model::agent_privileges(series);
             situation_.lacks_privileges |= !model::not_granted(needed, granted).empty();
@@ -394,16 +401,7 @@ private:
     Result<std::string>
     ask_host(const model::MmmValues& host, const std::string& login, std::string_view statement)
     {
-        return host_.run(
-            {installation_.client,
-             "--defaults-file=/dev/stdin",
-             cat("--host=", host.text("ip")),
-             cat("--port=", host.text("mysql_port")),
-             "--connect-timeout=2",
-             "--batch",
-             "--skip-column-names",
-             cat("--execute=", statement)},
-            login);
+        return ask_over_network(host_, installation_.client, host, login, statement);
     }
 
     /// The first of the other hosts whose server has an answer, and that answer.
@@ -489,6 +487,21 @@ private:
         return {};
     }
 
+    Result<> find_certificates()
+    {
+        const auto& variables = situation_.server.variables;
+        auto plan = plan_certificates(
+            config_,
+            {situation_.name,
+             situation_.series,
+             {variables.begin(), variables.end()},
+             model::options_of_site(situation_.defaults, situation_.settings)},
+            host_);
+        RETURN_IF_ERROR(plan);
+        situation_.certificates = *std::move(plan);
+        return {};
+    }
+
     const model::MmmConfig& config_;
     ThisHost& host_;
     bool may_start_;
@@ -500,7 +513,7 @@ private:
     std::string survey_;
     HostSituation situation_;
     Installation installation_;
-    std::string account_of_replicas_;
+    std::string user_of_replicas_; ///< "'mmm_replication'@"
     std::string socket_; ///< a client that reads no option file of the host would not find it
 };
 
@@ -575,6 +588,11 @@ struct Doer {
     Result<> operator()(const WriteSettings& step) const
     {
         return host.write(step.path, step.text, false);
+    }
+
+    Result<> operator()(const WriteCertificates& step) const
+    {
+        return write_certificates(step, host);
     }
 
     Result<> operator()(const WritePasswords& step) const
@@ -785,6 +803,12 @@ Outcome prepare_host(
     if (const auto done = carry_out(false); !done) {
         return failed(done.error());
     }
+    const auto addresses = member_addresses(wanted.config, situation->account_use);
+    auto recorded = record_account_addresses(host, addresses);
+    recorded = recorded && !look.has_database() ? forget_verified_servers(host) : recorded;
+    if (!recorded) {
+        return failed(recorded.error());
+    }
     const auto coming =
         look.has_old_settings() ? host.read(situation->settings_path) : std::nullopt;
     auto outcome = judge(wanted, *situation, preflight, coming.value_or(""));
@@ -797,6 +821,7 @@ Outcome prepare_host(
     if (const auto warning = warning_of_endless_log(*situation); !warning.empty()) {
         outcome.messages.push_back(warning);
     }
+    add_new(outcome.messages, situation->certificates.warnings);
     if (wish.yes) {
         outcome.text.insert(0, text);
     }

@@ -3,10 +3,12 @@
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/machine_look.h"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -79,6 +81,39 @@ vote_steps(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHos
     return steps;
 }
 
+/// A node keeps the password of hacluster, with which pcs logs in to the others.
+std::string without_needless_secrets(std::string_view description, const model::ThirdVote& vote)
+{
+    const auto is_needless = [&](const std::string& directive) {
+        return model::is_mmm_secret(directive) &&
+               (is_device(vote) || directive != "cluster_password");
+    };
+    std::string text;
+    while (!description.empty()) {
+        const auto end = std::min(description.find('\n'), description.size() - 1) + 1;
+        const auto line = description.substr(0, end);
+        const auto words = split(line, " \t\r\n#"); // an old password may stand in a comment
+        text += !words.empty() && is_needless(words.front()) ? "" : line;
+        description.remove_prefix(end);
+    }
+    return text;
+}
+
+/// Come last, so that a run that has failed can be repeated with the same file.
+void add_steps_for_secrets(
+    const model::ThirdVote& vote, ThisHost& host, std::vector<MachineStep>& steps)
+{
+    for (const auto* path : {"/etc/mmm-ha/cluster.conf", "/etc/mmm-ha/cluster.conf.old"}) {
+        const auto text = host.read(path).value_or("");
+        if (auto kept = without_needless_secrets(text, vote); kept != text) {
+            steps.push_back(
+                {cat("take the passwords that this machine does not need out of ", path),
+                 {"install", "--mode=600", "/dev/stdin", path},
+                 std::move(kept)});
+        }
+    }
+}
+
 } // namespace
 
 bool is_third_vote(const model::MmmConfig& config, ThisHost& host)
@@ -94,7 +129,8 @@ Outcome prepare_third_vote(
     if (const auto usable = check_machine(config, vote, host); !usable) {
         return failed(usable.error());
     }
-    const auto steps = vote_steps(config, vote, host);
+    auto steps = vote_steps(config, vote, host);
+    add_steps_for_secrets(vote, host, steps);
     auto text =
         cat(vote.name, is_device(vote) ? ", the quorum device:\n" : ", which only votes:\n");
     for (const auto& step : steps) {

@@ -99,8 +99,9 @@ dump_command(const ThisSite& site, const DumpOrder& order, DumpedDefinitions par
          "--protocol=tcp",
          cat("--host=", source.host),
          cat("--port=", source.port)});
-    if (!settings.tls.ca.empty()) {
-        argv.push_back(cat("--ssl-ca=", settings.tls.ca));
+    if (const auto endpoint = mysql::endpoint_at(settings, source.host);
+        endpoint.tls == db::Tls::required && !endpoint.tls_ca.empty()) {
+        argv.push_back(cat("--ssl-ca=", endpoint.tls_ca));
         argv.emplace_back(
             order.series.family == model::ServerFamily::mariadb ? "--ssl-verify-server-cert"
                                                                 : "--ssl-mode=VERIFY_IDENTITY");

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/system_certificates.h"
 #include "ocf-agent/mond/daemon.h"
 
 #include <cstdio>
@@ -13,5 +14,6 @@ int main(int argc, char** argv)
             "usage: mmm_mond [RESOURCE], started by ocf:mmm:mysql; see mmm_mond(8)\n", stderr);
         return 2;
     }
+    mmm::db::skip_system_certificates();
     return mmm::mond::run_daemon();
 }

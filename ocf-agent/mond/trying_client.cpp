@@ -10,6 +10,7 @@
 #include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
 #include "lib/db/client_try.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/net/netlink.h"
@@ -100,10 +101,14 @@ private:
         return db::try_as_client(endpoint, account, work, settings_.login_timeout());
     }
 
-    /// A server that demands TLS logs a refusal for each address that finds that out.
+    /// A server that demands TLS logs a refusal for each address that finds that out. A floating
+    /// address may move to a server that has no certificate yet, or one that does not name it.
     [[nodiscard]] db::Endpoint floating(const std::string& address) const
     {
-        const auto endpoint = mysql::endpoint_at(settings_, address);
+        auto endpoint = mysql::endpoint_at(settings_, address);
+        if (settings_.tls.empty()) {
+            endpoint = db::without_cluster_authority(endpoint, db::Tls::preferred);
+        }
         return needs_tls_ ? mysql::encrypted_if_offered(endpoint) : endpoint;
     }
 

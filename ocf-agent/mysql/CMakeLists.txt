@@ -9,6 +9,7 @@ mmm_agent(mysql
         memory/first_commit.cpp memory/kept_attributes.cpp host/notes_watch.cpp memory/recorder.cpp
         host/defects.cpp host/disk_report.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/package_care.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
+        host/shown_certificate.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
         recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp

@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/following/next_writer.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/host/shown_certificate.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -227,6 +228,7 @@ ocf::Outcome notify(const ocf::Call& call)
         follow_new_writer(call);
     } else if (operation == "start") {
         keep_new_role(call);
+        hear_of_certificates(settings_of(call.parameters), call.deadline.within(hearsay_budget));
         free_returned_replicas(call);
         hear_of_losses(call);
     }

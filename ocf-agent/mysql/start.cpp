@@ -12,6 +12,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/host/shown_certificate.h"
 #include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -120,6 +121,8 @@ Result<std::optional<model::WriterRecord>> welcome(
         }
         log::failure(checked);
         report_notes(call, settings);
+        tell_of_certificate(settings, call.deadline.within(tool_budget));
+        hear_of_certificates(settings, call.deadline.within(hearsay_budget));
     }
     done = done ? let_applications_in(settings, server) : std::move(done);
     if (!done || !call.environment.promotable) {

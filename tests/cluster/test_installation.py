@@ -6,6 +6,7 @@ import shlex
 import xml.etree.ElementTree as ElementTree
 
 from support.cluster import NODES, ClusterTest
+from support.first_steps import ACCOUNTS
 from support.documents import is_as_shown
 from support.installation import DEVICE, block, blocks, meaning, option_file, pcs_lines
 
@@ -39,13 +40,12 @@ class TheInstallation(ClusterTest):
 
     def set_up_server(self, number, node):
         """A host as Debian's packages leave it, and then the document's steps 2 to 4."""
-        self.run_on(node, "sh", "-ec", "rm -r /etc/mysql/mariadb.conf.d/zz* /etc/mmm-ha")
+        self.run_on(node, "sh", "-ec", "rm -r /etc/mysql/mariadb.conf.d/zz* /etc/mmm-ha /etc/mysql/mmm-ha")
         for_newer_servers = "loose-slave_connections_needed_for_purge = 0\n"  # the document has it below the file
         self.write_on(node, SETTINGS, option_file(number, node) + for_newer_servers)
         self.run_on(node, "sh", "-c", START)
         self.wait(f"mysqld={node}:up")
-        self.sql(node, "SET sql_log_bin = 0; "
-                       "DROP USER mmm_agent@localhost, mmm_agent@'192.168.0.%', mmm_replication@'192.168.0.%'")
+        self.sql(node, ACCOUNTS)
         agent, replication = PASSWORDS
         accounts = re.sub(r"(mmm_replication@\S+ IDENTIFIED BY )'\.\.\.'", rf"\1'{replication}'", block("```sql"))
         accounts = accounts.replace("'...'", f"'{agent}'")

@@ -6,6 +6,7 @@ import re
 
 from support import stage
 from support.cluster import lab
+from support.lab_cluster import accounts_of
 from support.watched import Watched
 
 ALERT = "/usr/share/mmm-ha/mmm_alert.xml"
@@ -32,7 +33,7 @@ class Alerts(Watched):
         self.expect("finding_ended", "mmmFindingEnded", code="replication_stopped", host="slave1")
         self.assertEqual(len(self.hooked("finding_began", code="replication_stopped")), 1)
 
-        self.sql(writer, "ALTER USER mmm_replication@'192.168.0.%' PASSWORD EXPIRE INTERVAL 3 DAY")
+        self.sql(writer, f"ALTER USER {accounts_of('mmm_replication')} PASSWORD EXPIRE INTERVAL 3 DAY")
         self.run_on("M1", "mmm_control", "move_role", "writer", other)
         writer, other = other, writer
         self.expect("writer_moved", "mmmWriterMoved", host=writer)

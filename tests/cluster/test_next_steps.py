@@ -7,6 +7,7 @@ from mmmlab import passwords
 from mmmlab.lab import Lab
 from support.alarms import calm_down, lasting_verdict
 from support.cluster import ClusterTest, LabError
+from support.lab_cluster import accounts_of
 from support.next_steps import COMMAND, NODES, NORTH, REPORTS, SOUTH, STEPS
 from support.waiting import wait_until
 
@@ -115,7 +116,7 @@ class NextSteps(ClusterTest):
         """Its fencing fails, and the slave does not tell what it has."""
         writer, other = self.masters()
         self.shell(other, "pcs stonith disable pdu --wait")
-        self.sql(REPORTS, "SET sql_log_bin = 0; ALTER USER 'mmm_agent'@'192.168.0.%' ACCOUNT LOCK")
+        self.sql(REPORTS, f"SET sql_log_bin = 0; ALTER USER {accounts_of('mmm_agent')} ACCOUNT LOCK")
         self.lab("power", writer, "off")
         command = self.printed("not_fenced", "pcs stonith confirm")
         self.assertIn(command, self.commands("writer_lost"))

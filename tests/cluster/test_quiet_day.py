@@ -125,8 +125,9 @@ class WholeDay:
                                  "mmm_backup --compress; mmm_control --strict compare")
 
     def demand_tls(self):
-        """Each host finds that out by a refusal."""
-        self.sql(self.writer(), "ALTER USER 'mmm_agent'@'192.168.0.%' REQUIRE SSL")
+        accounts = self.sql("M1", "SELECT GROUP_CONCAT(User, '@', QUOTE(Host)) FROM mysql.user "
+                                  "WHERE User = 'mmm_agent' AND Host <> 'localhost'")
+        self.sql(self.writer(), f"ALTER USER {accounts} REQUIRE SSL")
         for node in self.nodes:
             self.wait_for("the account",
                           lambda node=node: self.sql(node, "SELECT 1 FROM mysql.user WHERE ssl_type = 'ANY'"))

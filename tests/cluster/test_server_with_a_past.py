@@ -37,7 +37,7 @@ class AServerInUse(FirstSteps):
         self.assertEqual(status, 0, told)
         self.assertIn("read_only = 1: the application cannot write", told)
         self.assert_shop_logs_in()
-        self.assertIn("PASSWORD EXPIRE NEVER", self.sql("M1", "SHOW CREATE USER mmm_replication@'192.168.0.%'"))
+        self.assertIn("PASSWORD EXPIRE NEVER", self.sql("M1", "SHOW CREATE USER mmm_replication@'192.168.0.66'"))
         self.assertNotRegex(self.run_on("M1", "mmm_config", "host", "--dry-run"), "accounts|exempt|restart")
 
 

@@ -7,6 +7,7 @@ import re
 import subprocess
 
 from support.cluster import PROGRAM, ClusterTest, lab
+from support.lab_cluster import renaming
 from support.waiting import patient
 
 LONG = ("CREATE TABLE IF NOT EXISTS app.held (i INT PRIMARY KEY); START TRANSACTION; "
@@ -108,8 +109,7 @@ class Why(ClusterTest):
     def test_without_writer_or_quorum_it_says_why(self):
         writer, other = self.masters()
         self.assertIn(f"'{writer}' is the writer", self.control("promote", "--accept-loss", other))
-        account = "'mmm_agent'@'192.168.0.%'"
-        self.sql("slave1", f"SET sql_log_bin=0; RENAME USER {account} TO 'hidden'@'192.168.0.%'")
+        self.sql("slave1", f"SET sql_log_bin=0; {renaming('mmm_agent', 'hidden')}")
         type(self).broken = True  # the hosts that lose their power stay off
         lab("power", writer, "off")
         self.wait(f"node={writer}:fenced")

@@ -332,7 +332,9 @@ END2
 openssl req -newkey rsa:2048 -nodes -subj /CN={address} -keyout key.pem -out new.csr 2>/dev/null &&
 echo subjectAltName=IP:{address} > names &&
 openssl x509 -req -in new.csr -days 30 -CA ca.pem -CAkey ca-key.pem -CAcreateserial -extfile names -out cert.pem 2>/dev/null &&
-chown mysql *.pem && printf '[mysqld]\\nssl_ca=%s/ca.pem\\nssl_cert=%s/cert.pem\\nssl_key=%s/key.pem\\n' $PWD $PWD $PWD > ../conf.d/tls.cnf"""
+chown mysql *.pem && printf '[mysqld]\\nssl_ca=%s/ca.pem\\nssl_cert=%s/cert.pem\\nssl_key=%s/key.pem\\n' $PWD $PWD $PWD \\
+    > "$(dirname ../*/zz-mmm.cnf)/zzz-tls.cnf"
+"""
 TLS_FILES = {"CA": "/etc/mysql/tls/ca.pem", "CERT": "/etc/mysql/tls/cert.pem", "KEY": "/etc/mysql/tls/key.pem"}
 
 

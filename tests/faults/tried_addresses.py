@@ -10,7 +10,7 @@ import subprocess
 from faults.network import accept_in_node, reject_in_node
 from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
 from faults.scene import LabError
-from support.lab_cluster import PROGRAM, WRITER_IP
+from support.lab_cluster import PROGRAM, WRITER_IP, accounts_of
 
 CLIENT_FILE = "/etc/mmm-ha/client.cnf"
 
@@ -77,7 +77,7 @@ def the_tried_statement_waits_for_a_replica(scene):
         return scene.sql(scene.writer_, f"SELECT id FROM information_schema.processlist WHERE user = '{user}'").split()
 
     def set_account(word):
-        scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER mmm_replication@'192.168.0.%' ACCOUNT {word}")
+        scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER {accounts_of('mmm_replication')} ACCOUNT {word}")
     usual = scene.sql(scene.writer_, "SELECT @@max_connections")
     scene.sql(scene.writer_, "SET GLOBAL max_connections = 3000")  # the lab's client leaves each waiting commit behind
     with an_account_like_the_applications(scene):

@@ -17,7 +17,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
     memory/first_commit.cpp memory/recorder.cpp
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
-    host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
+    host/reach.cpp host/report.cpp host/report_check.cpp host/shown_certificate.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
     recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
     steps/client_locks.cpp steps/closing.cpp steps/handover.cpp steps/plan_runner.cpp steps/event_takeover.cpp

@@ -13,7 +13,7 @@ DESCRIPTION = "/etc/mmm-ha/cluster.conf"
 # What Debian's packages leave on a host: a cluster of its own, and a server that listens to nobody else.
 FRESH_HOST = """
 for name in pacemakerd corosync; do pkill -x $name || true; while pgrep -x $name >/dev/null; do sleep 0.1; done; done
-rm -rf /etc/corosync/* /etc/mmm-ha /var/lib/pcsd/* /var/lib/pacemaker/cib/* /var/lib/corosync/* /etc/mysql/*.conf.d/zz*
+rm -rf /etc/mysql/mmm-ha /etc/corosync/* /etc/mmm-ha /var/lib/pcsd/* /var/lib/pacemaker/cib/* /var/lib/corosync/* /etc/mysql/*.conf.d/zz*
 mkdir -p /etc/mmm-ha
 cat >/etc/corosync/corosync.conf <<end
 totem {
@@ -36,7 +36,8 @@ end
 systemctl enable --now pcsd.service pacemaker.service
 systemctl enable corosync.service
 """
-ACCOUNTS = "SET sql_log_bin = 0; DROP USER mmm_agent@localhost, mmm_agent@'192.168.0.%', mmm_replication@'192.168.0.%'"
+ACCOUNTS = ("SET sql_log_bin = 0; SELECT CONCAT('DROP USER ', GROUP_CONCAT(QUOTE(User), '@', QUOTE(Host))) INTO @dropping "
+            "FROM mysql.user WHERE User IN ('mmm_agent', 'mmm_replication'); PREPARE dropping FROM @dropping; EXECUTE dropping")
 
 
 def blocks():

@@ -20,6 +20,16 @@ RATE = 300  # writes a second, unless somebody says something else
 HOST_LINE = re.compile(r"  (\S+)\((\S+)\) (\w+)/(\w+)\. Roles: (.*)")
 
 
+def accounts_of(user):
+    """The accounts with which the hosts of a usual lab log in to each other, as a list in SQL."""
+    return ", ".join(f"{user}@'{address}'" for address in ADDRESSES.values())
+
+
+def renaming(user, other):
+    """The statement that gives these accounts another user's name."""
+    return "RENAME USER " + ", ".join(f"{user}@'{address}' TO {other}@'{address}'" for address in ADDRESSES.values())
+
+
 def environment(name=None):
     """That of a lab's commands; without a name it is the lab that LAB names."""
     return {**os.environ, "LAB": name} if name else None

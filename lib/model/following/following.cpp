@@ -16,8 +16,8 @@ namespace {
 constexpr int too_many_connections = 1040;
 
 /// Access denied, without a password (1698) or from that host (1130); the password has expired
-/// (1820, 1862), the account is locked (3118, 4151), TLS is demanded (3159).
-constexpr std::array refusals_of_a_login{1045, 1130, 1698, 1820, 1862, 3118, 3159, 4151};
+/// (1820, 1862), the account is locked (3118, 4151), TLS is demanded (3159) or fails (2026).
+constexpr std::array refusals_of_a_login{1045, 1130, 1698, 1820, 1862, 2026, 3118, 3159, 4151};
 
 } // namespace
 

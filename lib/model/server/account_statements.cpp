@@ -3,6 +3,7 @@
 #include "lib/model/server/account_statements.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/server_version.h"
 
@@ -84,12 +85,14 @@ Result<> check(const ServerSeries& series, const AccountNames& names)
                 "\" cannot be both the agent's and the replication account: replication needs "
                 "fewer privileges; use different names")};
     }
-    if (!consists_of(names.network, "%_.:/-")) {
+    if (names.network != address_placeholder &&
+        (!consists_of(names.network, "%_.:/-, ") || split(names.network, ", ").empty())) {
         return Error{
             Errc::bad_parameter,
             cat("\"",
                 names.network,
-                "\" is not a valid host pattern for an account; give one like 192.168.0.%")};
+                "\" is not a valid host for an account; give addresses like "
+                "192.168.0.65,192.168.0.66")};
     }
     return {};
 }
@@ -119,14 +122,23 @@ std::string grant_statements(const std::vector<Privilege>& privileges, const Acc
     return text;
 }
 
-std::string at_network(const AccountNames& names, std::string_view user)
+Accounts at_network(const AccountNames& names, std::string_view user)
 {
-    return cat("'", user, "'@'", names.network, "'");
+    if (names.network == address_placeholder) {
+        return {cat("'", user, "'@", address_placeholder)};
+    }
+    Accounts accounts;
+    for (const auto& host : split(names.network, ", ")) {
+        accounts.push_back(cat("'", user, "'@'", host, "'"));
+    }
+    return accounts;
 }
 
 Accounts accounts_of_agent(const AccountNames& names)
 {
-    return {cat("'", names.agent, "'@'localhost'"), at_network(names, names.agent)};
+    auto accounts = at_network(names, names.agent);
+    accounts.insert(accounts.begin(), cat("'", names.agent, "'@'localhost'"));
+    return accounts;
 }
 
 std::string
@@ -154,7 +166,7 @@ std::string privilege_statements(const ServerSeries& series, const AccountNames&
 {
     return cat(
         grant_statements(agent_privileges(series), accounts_of_agent(names)),
-        grant_statements(replication_privileges(series), {at_network(names, names.replication)}));
+        grant_statements(replication_privileges(series), at_network(names, names.replication)));
 }
 
 std::string password_placeholder(std::string_view user)
@@ -166,7 +178,7 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
 {
     RETURN_IF_ERROR(check(series, names));
     const auto agent = accounts_of_agent(names);
-    const Accounts replication{at_network(names, names.replication)};
+    const auto replication = at_network(names, names.replication);
     return cat(
         "-- Accounts for ",
         series.to_text(),
@@ -180,7 +192,7 @@ Result<std::string> account_statements(const ServerSeries& series, const Account
         grant_statements(replication_privileges(series), replication),
         names.monitor.empty()
             ? ""
-            : monitor_statements(series, {at_network(names, names.monitor)}, names.monitor),
+            : monitor_statements(series, at_network(names, names.monitor), names.monitor),
         "SET sql_log_bin = 1;\n");
 }
 

@@ -12,11 +12,15 @@
 
 namespace mmm::model {
 
+/// Stands in the statements until the operator has named the addresses.
+constexpr std::string_view address_placeholder = "<address of a host>";
+
 struct AccountNames {
     std::string agent = "mmm_agent";
     std::string replication = "mmm_replication";
-    /// The host part of the accounts that log in over the network: "192.168.0.%".
-    std::string network = "%";
+    /// The host part of the accounts that log in over the network, or several with commas between
+    /// them: "192.168.0.65,192.168.0.66".
+    std::string network = std::string(address_placeholder);
     /// True if the network accounts already exist, as MMM's do. They then only get what they lack.
     bool exist = false;
     /// The read-only account for mmm_agentx and mmm_metrics; empty if there is none.

@@ -88,6 +88,7 @@ inline constexpr auto table = std::to_array<Value>({
      "the result of a comparison that the host has copied into its notes"},
     {"ring", unlisted, "which of a read-only master's own transactions the writer may replicate"},
     {"accounts", unlisted, "when the cluster's accounts last changed on the host"},
+    {"certificate", unlisted, "whether its server shows the cluster's certificate"},
     {"mmm-told", unlisted, "the findings of which traps and hooks have told"},
     {"look", unlisted, "whether the host can take part in a clone; R is the receiving host"},
     {"transfer", unlisted, "the progress of a clone; R is the receiving host"},
@@ -137,6 +138,10 @@ inline constexpr auto table = std::to_array<Value>({
     {"mysql-R.backups", lasting, "the times of its last backups", reported},
     {"mysql-R.transfer", lasting, "the steps of a transfer, until it ends", reported},
     {"backup-mounts", lasting, "where backup directories were mounted", reported},
+    {"account-addresses", lasting, "the addresses for which `mmm_config host` has made accounts"},
+    {"verified-R",
+     lasting,
+     "that the server at the address R has shown a certificate of the cluster"},
     {"archive-ages", lasting, "for how long each folder of `archive` has been kept"},
     {"archive", lasting, "transactions that were rolled back or quarantined, for 30 days"},
 
@@ -159,6 +164,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"connections-R", runtime, "since when each connection to the server exists, for a drain"},
     {"address-R", runtime, "the resource that has put the floating address R on this host"},
     {"tls-R", runtime, "that a server has demanded TLS; R is the account, address and port"},
+    {"unverified-R", runtime, "the certificate at the address R that has failed the verification"},
     {"health", runtime, "the reports for load balancers, for 3 s"},
 
     {"mmm-epoch", elsewhere, "a cluster property; with `admin_epoch`, how new the terms are"},

@@ -53,6 +53,25 @@ std::optional<std::string> present_password(const HostSituation& situation, cons
                : std::optional(group->second.at("password"));
 }
 
+/// What the user's other accounts have beside the usual privileges, for the new account `name`.
+std::string inherited_by(
+    const std::string& name,
+    const std::string& user,
+    bool is_agent,
+    const model::MmmConfig& config,
+    const HostSituation& situation)
+{
+    const auto demand = tls_demand_of(config, situation.account_use, user);
+    const auto* const change = situation.series.has(model::Capability::alter_user)
+                                   ? "ALTER USER "
+                                   : "GRANT USAGE ON *.* TO ";
+    return cat(
+        demand.empty() ? "" : cat(change, name, " ", demand, ";\n"),
+        is_agent && contains(situation.survey.tables, "mmm.site_terms")
+            ? cat("GRANT SELECT, INSERT, DELETE ON mmm.site_terms TO ", name, ";\n")
+            : "");
+}
+
 /// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
 /// would come with a password, and its hosts still log in here.
 Result<std::optional<HostStep>> step_for_accounts(
@@ -60,7 +79,9 @@ Result<std::optional<HostStep>> step_for_accounts(
 {
     const std::vector<std::string> users{accounts.agent.user, accounts.replication.user};
     const model::AccountNames names{
-        .agent = users[0], .replication = users[1], .network = network_of(config)};
+        .agent = users[0],
+        .replication = users[1],
+        .network = join(member_addresses(config, situation.account_use), ",")};
     RETURN_IF_ERROR(model::account_statements(situation.series, names));
     if (!situation.taken_users.empty()) {
         return Error{
@@ -72,7 +93,8 @@ Result<std::optional<HostStep>> step_for_accounts(
                 "password, or another agent_user or replication_user")};
     }
     std::vector<WantedAccount> wanted;
-    for (const auto& name : wanted_accounts(config).value_or({})) {
+    auto grants = model::privilege_statements(situation.series, names);
+    for (const auto& name : wanted_accounts(config, situation.account_use).value_or({})) {
         const bool is_agent = name.starts_with(cat("'", users[0], "'@"));
         const auto& account = is_agent ? accounts.agent : accounts.replication;
         const auto old = present_password(situation, account.user);
@@ -80,8 +102,10 @@ Result<std::optional<HostStep>> step_for_accounts(
                               !situation.has_outdated_login;
         wanted.push_back(
             {name, account.password, contains(situation.accounts, name), is_right, old});
+        if (!wanted.back().exists && !name.ends_with("@'localhost'")) {
+            grants += inherited_by(name, account.user, is_agent, config, situation);
+        }
     }
-    const auto grants = model::privilege_statements(situation.series, names);
     if (!std::ranges::all_of(
             wanted, [](const WantedAccount& one) { return one.exists && one.is_right; })) {
         return std::optional<HostStep>(
@@ -194,6 +218,7 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
             place.master = is_master ? std::optional(place.masters) : std::nullopt;
         }
     }
+    place.has_certificate = situation.certificates.is_ours;
     place.limits_log = needs_limit_of_log(situation);
     place.has_new_semi_sync_names = has_new_semi_sync_names(situation);
     place.syncs_relay_log = config.top.given("sync_relay_log")
@@ -245,6 +270,16 @@ struct Description {
     {
         return cat("make the accounts ", join(step.users, " and "), ", without binary logging");
     }
+
+    std::string operator()(const DropAccounts& step) const
+    {
+        return cat(
+            "drop ",
+            join(step.accounts, ", "),
+            ": only the cluster's hosts may log in as these users");
+    }
+
+    std::string operator()(const WriteCertificates& step) const { return step.what; }
 
     std::string operator()(const EndExpiry& step) const
     {
@@ -335,36 +370,18 @@ std::string describe(const HostStep& step)
     return std::visit(Description{}, step);
 }
 
-std::string network_of(const model::MmmConfig& config)
-{
-    std::vector<std::string> common;
-    for (const auto& host : config.hosts) {
-        auto parts = split(host.text("ip"), ".");
-        if (parts.size() != 4) {
-            return "%";
-        }
-        parts.pop_back();
-        if (common.empty()) {
-            common = parts;
-        }
-        const auto differ = std::ranges::mismatch(common, parts).in1;
-        common.erase(differ, common.end());
-        if (common.empty()) {
-            return "%";
-        }
-    }
-    return common.empty() ? "%" : cat(join(common, "."), ".%");
-}
-
-Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config)
+Result<std::vector<std::string>>
+wanted_accounts(const model::MmmConfig& config, const AccountUse& use)
 {
     const auto accounts = accounts_of(config);
     RETURN_IF_ERROR(accounts);
-    const auto network = network_of(config);
-    return std::vector<std::string>{
-        cat("'", accounts->agent.user, "'@'localhost'"),
-        cat("'", accounts->agent.user, "'@'", network, "'"),
-        cat("'", accounts->replication.user, "'@'", network, "'")};
+    std::vector<std::string> names{account_name(accounts->agent.user, "localhost")};
+    for (const auto& user : {accounts->agent.user, accounts->replication.user}) {
+        for (const auto& address : member_addresses(config, use)) {
+            names.push_back(account_name(user, address));
+        }
+    }
+    return names;
 }
 
 std::string login_of(const MmmAccount& account)
@@ -432,6 +449,16 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
                     password_of_replica(situation.series, accounts->replication.password))});
         }
     }
+    const auto& present = situation.server.accounts;
+    RETURN_IF_ERROR(check_users_of_dropped_accounts(config, situation.account_use, present));
+    if (auto dropped = accounts_to_drop(config, situation.account_use, present); !dropped.empty()) {
+        auto statements = model::on_this_server_only(
+            situation.series, cat("DROP USER ", join(dropped, ", "), ";\n"));
+        steps.emplace_back(DropAccounts{std::move(dropped), std::move(statements)});
+    }
+    // Before the settings that name them: a server does not start without its certificate.
+    steps.insert(
+        steps.end(), situation.certificates.steps.begin(), situation.certificates.steps.end());
     if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
         steps.emplace_back(EndExpiry{
             expiring,
@@ -451,9 +478,9 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     settings = waits ? interim_settings(settings, situation.settings) : settings;
     const auto& option_file = situation.option_file_without_settings;
     const auto reason = waits ? reason_to_restart(situation.survey, place) : "";
-    const bool restarts =
-        waits ? !reason.empty()
-              : (situation.settings != settings || !option_file.empty()) && !situation.unit.empty();
+    const bool has_news =
+        situation.settings != settings || !option_file.empty() || situation.certificates.is_new;
+    const bool restarts = waits ? !reason.empty() : has_news && !situation.unit.empty();
     if (situation.settings != settings) {
         steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
         if (!restarts && would_keep_log_for_ever(situation.series, place)) {

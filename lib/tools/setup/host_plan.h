@@ -10,6 +10,8 @@
 #include "lib/tools/setup/account_change.h"
 #include "lib/tools/setup/application_effects.h"
 #include "lib/tools/setup/machine_look.h"
+#include "lib/tools/setup/member_accounts.h"
+#include "lib/tools/setup/server_certificate.h"
 #include "lib/tools/setup/server_settings.h"
 #include "lib/tools/setup/server_survey.h"
 
@@ -34,7 +36,7 @@ struct HostSituation {
     std::string settings_path;
     std::string settings;
     std::string credentials;
-    /// "'slave'@'192.168.0.%'" of those that the cluster needs.
+    /// "'slave'@'192.168.0.65'" of those that the cluster needs.
     std::vector<std::string> accounts;
     bool lets_agent_in = false; ///< with the password of the description
     /// One of these accounts lacks a privilege, as after an upgrade of the server.
@@ -73,6 +75,8 @@ struct HostSituation {
     bool can_load_semi_sync = false; ///< the files of these plugins are there
     /// The users of the description whom the server knows with another password.
     std::vector<std::string> taken_users = {};
+    AccountUse account_use = {};
+    CertificatePlan certificates = {};
 
     /// The server keeps its role and its unit until "mmm_config apply".
     [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
@@ -81,6 +85,11 @@ struct HostSituation {
 struct MakeAccounts {
     std::vector<std::string> users;
     AccountChange change;
+};
+
+struct DropAccounts {
+    std::vector<std::string> accounts;
+    std::string statements;
 };
 
 struct EndExpiry {
@@ -148,6 +157,8 @@ struct SetClusterPassword {
 
 using HostStep = std::variant<
     MakeAccounts,
+    DropAccounts,
+    WriteCertificates,
     EndExpiry,
     GrantPrivileges,
     ChangeRunningServer,
@@ -166,13 +177,10 @@ using HostStep = std::variant<
 /// The step as an operator reads it, without secrets.
 std::string describe(const HostStep& step);
 
-/// From where the hosts log in, as accounts have it: "192.168.0.%"; "%" for hosts that have nothing
-/// in common.
-std::string network_of(const model::MmmConfig& config);
-
-/// The accounts that the cluster needs on each host, as the server writes them: the agent's two,
-/// then the replicas'.
-Result<std::vector<std::string>> wanted_accounts(const model::MmmConfig& config);
+/// The accounts that the cluster needs on each host, as the server writes them: the agent's, then
+/// the replicas'.
+Result<std::vector<std::string>>
+wanted_accounts(const model::MmmConfig& config, const AccountUse& use = {});
 
 /// An option file with which a client logs in with that account, or as the agent.
 std::string login_of(const model::MmmAccount& account);

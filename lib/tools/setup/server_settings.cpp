@@ -3,6 +3,7 @@
 #include "lib/tools/setup/server_settings.h"
 
 #include "lib/base/cat.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/model/server/applier_settings.h"
 #include "lib/model/server/server_version.h"
 
@@ -104,6 +105,19 @@ std::string parallel_workers(const ServerSeries& series, const PlaceInCluster& p
                          : cat("# A failover waits until the next writer has caught up.\n", lines);
 }
 
+/// MySQL verifies its clients by the authority that it has made itself, which is in the same file.
+std::string certificate_settings(const ServerSeries& series)
+{
+    return cat(
+        "# For your own certificate or skip_ssl, use a file of your own, and run \"mmm_config "
+        "host\" again.\nssl_cert = ",
+        db::certificate_path,
+        "\nssl_key = ",
+        db::certificate_path,
+        "\n",
+        series.family == ServerFamily::mysql ? cat("ssl_ca = ", db::certificate_path, "\n") : "");
+}
+
 std::string keys_of_masters(const PlaceInCluster& place)
 {
     return place.master ? cat("# Keys that two masters generate never collide.\n"
@@ -186,6 +200,7 @@ settings_text(const ServerSeries& series, const PlaceInCluster& place, const Log
         series.family == ServerFamily::mariadb ? mariadb_settings(series, place)
                                                : mysql_settings(series, logs, place),
         parallel_workers(series, place),
+        place.has_certificate ? certificate_settings(series) : "",
         "# The cluster alone opens a server for writes.\n"
         "read_only = 1\n",
         place.syncs_relay_log

@@ -27,7 +27,8 @@ struct PlaceInCluster {
     /// MySQL: whether the site has loaded the semi-sync plugins under their new names or their old
     /// ones. Each pair keeps the other out.
     std::optional<bool> has_new_semi_sync_names = std::nullopt;
-    bool limits_log = false; ///< nothing else would make the binary log expire
+    bool limits_log = false;      ///< nothing else would make the binary log expire
+    bool has_certificate = false; ///< the server gets the one of server_certificate.h
 };
 
 /// The files of a server's logs without their numbers, as its options name them.

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/db/late_acknowledgement.h"
 #include "lib/model/host/host_report.h"
 #include "lib/node/agent_state.h"
@@ -62,7 +63,11 @@ private:
 Result<>
 log_in_like_a_replica(const Settings& settings, const std::string& address, const auto& log_in)
 {
-    const auto endpoint = endpoint_at(settings, address);
+    // Nothing leaves the host, and not every client library can ask for the log over TLS.
+    auto endpoint = endpoint_at(settings, address);
+    if (settings.tls.empty()) {
+        endpoint = db::without_cluster_authority(endpoint, db::Tls::if_demanded);
+    }
     const auto files = link_tls_files(settings);
     auto done = log_in(with_link_tls(endpoint, files));
     const bool has_other_way = !files.empty() && settings.tls.empty();

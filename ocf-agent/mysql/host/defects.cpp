@@ -8,6 +8,7 @@
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/db/system_certificates.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/defect_file.h"
@@ -31,7 +32,8 @@ void start_rebuilder(const std::string& node, const Settings& settings, const mo
 {
     std::vector<std::string> variables;
     for (char** variable = environ; *variable != nullptr; ++variable) {
-        if (!std::string_view(*variable).starts_with("OCF_")) {
+        if (!std::string_view(*variable).starts_with("OCF_") &&
+            *variable != db::without_system_certificates) {
             variables.emplace_back(*variable);
         }
     }

@@ -10,6 +10,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/db/account_expiry.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/db/grants.h"
 #include "lib/db/log_events.h"
 #include "lib/db/system_certificates.h"
@@ -18,8 +19,10 @@
 #include "lib/model/server/privileges.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/host_address.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/host/shown_certificate.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 
@@ -62,6 +65,8 @@ public:
                     "; the agent tests them again later"));
             return;
         }
+        tell_of_certificate(settings_, Deadline::after(tool_budget));
+        hear_of_certificates(settings_, Deadline::after(tool_budget));
         for (const auto& [host, state] : *states) {
             const bool is_needed =
                 host != node_ && (settings_.is_master(host) || settings_.is_master(node_));
@@ -120,7 +125,11 @@ private:
         if (!changes) {
             return std::nullopt;
         }
-        for (const auto& path : {settings_.credentials, tls_.ca, tls_.certificate, tls_.key}) {
+        const auto verified =
+            model::stored_path("verified-R", host_address(settings_, host).value_or(""));
+        const auto authority = tls_.ca.empty() ? std::string(db::trusted_authorities) : tls_.ca;
+        for (const auto& path :
+             {settings_.credentials, authority, verified, tls_.certificate, tls_.key}) {
             struct stat status {};
 
             *changes += ::stat(path.c_str(), &status) == 0
@@ -146,8 +155,8 @@ private:
         if (settings_.is_master(host) && (failed_.empty() || failed_.back().host != host)) {
             try_source(host, *endpoint);
         }
-        endpoint->tls = db::Tls::preferred;
-        try_account(host, with_link_tls(*endpoint, tls_), accounts_.replication);
+        try_account(
+            host, with_link_tls(encrypted_if_offered(*endpoint), tls_), accounts_.replication);
     }
 
     /// The writer is not asked: its replicas show that it works, and commits may hold its log.

@@ -12,6 +12,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
+#include "lib/db/system_certificates.h"
 #include "lib/model/server/version_rule.h"
 #include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/server/first_statements.h"
@@ -299,7 +300,8 @@ std::vector<std::string> server_environment()
     std::vector<std::string> variables;
     for (char** variable = environ; *variable != nullptr; ++variable) {
         const std::string_view text = *variable;
-        if (!text.starts_with("OCF_") && !text.starts_with("HA_") && !text.starts_with("PCMK_")) {
+        if (!text.starts_with("OCF_") && !text.starts_with("HA_") && !text.starts_with("PCMK_") &&
+            text != db::without_system_certificates) {
             variables.emplace_back(text);
         }
     }

@@ -5,9 +5,10 @@ from faults.everyday.logins import SECRETS
 from faults.everyday.own_log import follows_on
 from faults.everyday.sessions import kill_sessions
 from faults.scenario import BOTH, MYSQL, scenario
+from support.lab_cluster import ADDRESSES
 
-AGENT = ("mmm_agent@localhost", "mmm_agent@'192.168.0.%'")
-REPLICATION = ("mmm_replication@'192.168.0.%'",)
+REPLICATION = tuple(f"mmm_replication@'{address}'" for address in ADDRESSES.values())
+AGENT = ("mmm_agent@localhost", *(f"mmm_agent@'{address}'" for address in ADDRESSES.values()))
 
 
 def new_password(scene, accounts, password):

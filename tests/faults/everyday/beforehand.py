@@ -7,13 +7,17 @@ from faults.everyday.accounts import REPLICATION
 from faults.everyday.settings import switch
 from faults.scenario import BOTH, LOSSLESS, MARIADB, MYSQL, scenario
 
-ACCOUNT = REPLICATION[0]
+ACCOUNT = ", ".join(REPLICATION)
 
 
 def only_on(scene, node, statements):
     """Past the binary log, and past super_read_only."""
     opened = not scene.is_mariadb and node != scene.writer()
     scene.sql(node, f"{'SET GLOBAL super_read_only = 0; ' * opened}SET sql_log_bin = 0; {statements}{'; SET GLOBAL super_read_only = 1' * opened}")
+
+
+def with_password(password):
+    return ", ".join(f"{account} IDENTIFIED BY '{password}'" for account in REPLICATION)
 
 
 def password_of_replication(scene):
@@ -30,17 +34,17 @@ def the_replication_password_expires(scene):
     will expire is named with its date."""
     only_on(scene, scene.other, f"ALTER USER {ACCOUNT} PASSWORD EXPIRE")
     scene.note(scene.why_says("slave1", f"login to {scene.other} as mmm_replication", within=60))
-    scene.why_says(scene.other, "the password of mmm_replication@192.168.0.% has expired")
+    scene.why_says(scene.other, "the password of mmm_replication@192.168.0.65 has expired")
     has_metric(scene, r'mmm_host_failed_logins{.*host="slave1"} 1')
     scene.wait_for("a lower score", lambda: int(scene.attribute(scene.other, "master-mysql")) <= 375)
     assert f"slave1 cannot log in to {scene.other}" in scene.shell("slave1", f"mmm_control plan lose {scene.writer_} || true")
     assert re.search("^ERROR: .*as mmm_replication", scene.control("move_role", "writer", scene.other))
     assert not scene.not_online() and scene.writer() == scene.writer_
 
-    only_on(scene, scene.other, f"ALTER USER {ACCOUNT} IDENTIFIED BY '{password_of_replication(scene)}' PASSWORD EXPIRE INTERVAL 9 DAY")
+    only_on(scene, scene.other, f"ALTER USER {with_password(password_of_replication(scene))} PASSWORD EXPIRE INTERVAL 9 DAY")
     scene.why_is_silent_on("login to")
-    scene.note(scene.why_says(scene.other, "the password of mmm_replication@192.168.0.% expires on 20"))
-    has_metric(scene, r'mmm_host_expiry_timestamp_seconds{.*kind="password",name="mmm_replication@192.168.0.%"} \d{10}')
+    scene.note(scene.why_says(scene.other, "the password of mmm_replication@192.168.0.65 expires on 20"))
+    has_metric(scene, r'mmm_host_expiry_timestamp_seconds{.*kind="password",name="mmm_replication@192.168.0.65"} \d{10}')
     only_on(scene, scene.other, f"ALTER USER {ACCOUNT} PASSWORD EXPIRE NEVER")
     scene.move_to(scene.other)
     scene.why_is_silent_on("the password of")
@@ -68,13 +72,13 @@ def a_wrong_password_locks_no_account(scene):
     def denied():
         return int(scene.sql("slave1", "SHOW GLOBAL STATUS LIKE 'Access_denied_errors'").split()[1])
     before = switch(scene, "slave1", max_password_errors=4)
-    only_on(scene, "slave1", f"ALTER USER {ACCOUNT} IDENTIFIED BY 'another-one'")
+    only_on(scene, "slave1", f"ALTER USER {with_password('another-one')}")
     for master in (scene.writer_, scene.other):
         scene.why_says(f"{master}: ", "login to slave1 as mmm_replication", "Access denied")
     scene.writes_for(40)  # the slave's own monitor publishes the change, which allows one more try
     count = denied()
     scene.stays(20, "no further login with the wrong password", lambda: denied() == count)
-    only_on(scene, "slave1", f"ALTER USER {ACCOUNT} IDENTIFIED BY '{password_of_replication(scene)}'")
+    only_on(scene, "slave1", f"ALTER USER {with_password(password_of_replication(scene))}")
     scene.why_is_silent_on("login to")
     switch(scene, "slave1", **before)
 

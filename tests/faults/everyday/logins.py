@@ -6,6 +6,7 @@ import contextlib
 from faults.replication import not_logged
 from faults.scenario import BOTH, scenario
 from faults.scene import LabError
+from support.lab_cluster import ADDRESSES, renaming
 
 SECRETS = "/etc/mmm-ha/credentials.cnf"
 KEPT_OUT = "waits for access to its server"
@@ -66,7 +67,7 @@ def the_writer_has_an_old_password(scene):
 @scenario(servers=BOTH, longest=2)
 def the_agents_account_expires_everywhere(scene):
     """default_password_lifetime is over on all hosts at once: no server is taken for dead."""
-    accounts = [f"mmm_agent@'{where}'" for where in ("localhost", "192.168.0.%")]
+    accounts = [f"mmm_agent@'{where}'" for where in ("localhost", *ADDRESSES.values())]
     for node in scene.nodes:
         account_sql(scene, node, "; ".join(f"ALTER USER {account} PASSWORD EXPIRE" for account in accounts))
     for node in scene.nodes:
@@ -91,8 +92,7 @@ def the_agents_account_is_locked(scene):
 def the_way_out_that_a_refusal_names(scene):
     """The slave turns the agents of the others away, and the writer's server dies: nobody can prove that nothing is lost.
     mmm_control promote --accept-loss, as the refusal says, gives the writer back."""
-    hide = "RENAME USER mmm_agent@'192.168.0.%' TO hidden@'192.168.0.%'"
-    not_logged(scene, "slave1", hide)
+    not_logged(scene, "slave1", renaming("mmm_agent", "hidden"))
     scene.kill(scene.writer_)
     scene.wait_for("a refusal", lambda: f"promote --accept-loss {scene.writer_}" in scene.control("why"), 60)
     told = scene.control("promote", "--accept-loss", scene.writer_)
@@ -100,7 +100,7 @@ def the_way_out_that_a_refusal_names(scene):
         raise LabError(f"the way out is none: {told}")
     scene.wait(f"writer={scene.writer_}")
     scene.writes_go_on()
-    not_logged(scene, "slave1", "RENAME USER hidden@'192.168.0.%' TO mmm_agent@'192.168.0.%'")
+    not_logged(scene, "slave1", renaming("hidden", "mmm_agent"))
     # As the warning says: the slave checks its accounts every 30 s, and may have missed both changes.
     for node in (scene.writer_, scene.other):
         scene.run_on(node, "touch", SECRETS)

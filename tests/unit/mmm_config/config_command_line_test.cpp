@@ -28,7 +28,7 @@ TEST(Grants, HaveTheDefaultNames)
     EXPECT_EQ(grants.series.to_text(), "mariadb-10.11");
     EXPECT_EQ(grants.names.agent, "mmm_agent");
     EXPECT_EQ(grants.names.replication, "mmm_replication");
-    EXPECT_EQ(grants.names.network, "%");
+    EXPECT_EQ(grants.names.network, model::address_placeholder);
     EXPECT_FALSE(grants.names.exist);
     EXPECT_TRUE(
         command<PrintGrants>({"grants", "--server", "mysql-5.6", "--existing"}).names.exist);

@@ -68,8 +68,8 @@ TEST(ANewHost, GetsAllInOrder)
     EXPECT_THAT(
         statements,
         AllOf(
-            HasSubstr("'mmm_agent'@'192.168.0.%' IDENTIFIED BY 'secret-a'"),
-            HasSubstr("'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'secret-r'"),
+            HasSubstr("'mmm_agent'@'192.168.0.65' IDENTIFIED BY 'secret-a'"),
+            HasSubstr("'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r'"),
             Not(HasSubstr("<password")),
             Not(HasSubstr("DROP USER"))));
     EXPECT_THAT(
@@ -190,16 +190,16 @@ TEST(AHostOfMmm, KeepsItsAccountsAndItsServerId)
 {
     auto host = new_host();
     host.server_id = 17;
-    host.accounts = {"'mmm_agent'@'192.168.0.%'"};
+    host.accounts = {"'mmm_agent'@'192.168.0.65'"};
 
     const auto steps = plan_of_host(host);
 
     EXPECT_THAT(
         std::get<MakeAccounts>(steps.front()).change.statements,
         AllOf(
-            HasSubstr("\nCREATE USER 'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'secret-r' "
+            HasSubstr("\nCREATE USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r' "
                       "PASSWORD EXPIRE NEVER;\n"),
-            HasSubstr("\nALTER USER 'mmm_agent'@'192.168.0.%' IDENTIFIED BY 'secret-a';\n"),
+            HasSubstr("\nALTER USER 'mmm_agent'@'192.168.0.65' IDENTIFIED BY 'secret-a';\n"),
             Not(HasSubstr("DROP USER"))));
     EXPECT_THAT(std::get<WriteSettings>(steps[2]).text, HasSubstr("\nserver_id = 17\n"));
 }
@@ -208,11 +208,12 @@ TEST(AHostOfMmm, WithAnOldServerGetsItsPasswordsByGrant)
 {
     auto host = new_host();
     host.series = *model::parse_series("mysql-5.6");
-    host.accounts = {"'mmm_agent'@'192.168.0.%'"};
+    host.accounts = {"'mmm_agent'@'192.168.0.65'"};
 
     EXPECT_THAT(
         std::get<MakeAccounts>(plan_of_host(host).front()).change.statements,
-        HasSubstr("\nGRANT USAGE ON *.* TO 'mmm_agent'@'192.168.0.%' IDENTIFIED BY 'secret-a';\n"));
+        HasSubstr(
+            "\nGRANT USAGE ON *.* TO 'mmm_agent'@'192.168.0.65' IDENTIFIED BY 'secret-a';\n"));
 }
 
 TEST(AReplica, IsToldTheNewPassword)
@@ -261,7 +262,7 @@ TEST(ANewPassword, IsTriedFirstAndLeavesTheOtherAccountAlone)
         AllOf(testing::EndsWith("IDENTIFIED BY 'secret-r';\n"), Not(HasSubstr("secret-a"))));
     EXPECT_THAT(
         change.undo,
-        HasSubstr("ALTER USER 'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'older';"));
+        HasSubstr("ALTER USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'older';"));
 }
 
 TEST(AccountsWithHostNames, AreFoundAmongOthers)
@@ -317,17 +318,82 @@ TEST(AServerOfTheCluster, IsNotRestartedBySystemd)
         described(plan_of_host(host)), Not(testing::Contains(HasSubstr("restart mariadb"))));
 }
 
-TEST(TheNetwork, IsWhatTheHostsShare)
+TEST(TheAccounts, AreForEachHostsAddressWhateverItsNetwork)
 {
-    const auto with = [](const std::string& address) {
-        auto cluster = three_hosts();
-        cluster.slaves.front().address = address;
-        return network_of(wanted_by(description_text(cluster, {"a", "r", "c"})).config);
-    };
-    EXPECT_EQ(with("192.168.0.67"), "192.168.0.%");
-    EXPECT_EQ(with("192.168.1.67"), "192.168.%");
-    EXPECT_EQ(with("10.0.0.67"), "%");
-    EXPECT_EQ(with("fd00::67"), "%");
+    auto cluster = three_hosts();
+    cluster.masters.back().address = "10.0.0.66";
+    cluster.slaves.front().address = "FD00:0:0::67";
+    const auto text = "account_addresses 10.1.0.66\n" + description_text(cluster, {"a", "r", "c"});
+
+    EXPECT_THAT(
+        member_addresses(wanted_by(text).config, {}),
+        ElementsAre("192.168.0.65", "10.0.0.66", "fd00::67", "10.1.0.66"));
+    EXPECT_FALSE(check_account_addresses(wanted_by("account_addresses 10.1.0.%\n").config));
+}
+
+/// A host of 0.6.0, with the account of a second site and that of a former member.
+HostSituation host_with_old_accounts()
+{
+    auto host = ready_host("mariadb-10.11");
+    host.accounts = {"'mmm_agent'@'localhost'"};
+    host.server.accounts = {
+        "'mmm_agent'@'localhost'",
+        "'mmm_agent'@'%'",
+        "'mmm_replication'@'192.168.0.0/255.255.255.0'",
+        "'mmm_replication'@'192.168.0.68'",
+        "'mmm_replication'@'192.168.0.165'",
+        "'app'@'%'"};
+    host.account_use.earlier_addresses = {"192.168.0.65", "192.168.0.68"};
+    return host;
+}
+
+TEST(TheAccounts, OfANetworkOrAFormerMemberGoAfterTheNewOnesAreMade)
+{
+    auto host = host_with_old_accounts();
+    host.account_use.demands = {{"'mmm_agent'@'%'", "REQUIRE X509"}};
+    host.account_use.sessions = {
+        {"mmm_replication", "192.168.0.67", "M1"}, {"mmm_replication", "192.168.0.165", "M1"}};
+
+    const auto steps = plan_of_host(host);
+
+    ASSERT_GE(steps.size(), 2U);
+    EXPECT_THAT(
+        std::get<MakeAccounts>(steps[0]).change.statements,
+        AllOf(
+            HasSubstr("ALTER USER 'mmm_agent'@'192.168.0.67' REQUIRE X509;"),
+            Not(HasSubstr("'mmm_replication'@'192.168.0.67' REQUIRE"))));
+    EXPECT_THAT(
+        std::get<DropAccounts>(steps[1]).accounts,
+        ElementsAre(
+            "'mmm_agent'@'%'",
+            "'mmm_replication'@'192.168.0.0/255.255.255.0'",
+            "'mmm_replication'@'192.168.0.68'"));
+}
+
+TEST(TheAccounts, OfAHostStayUntilItHasLeftTheCluster)
+{
+    auto host = host_with_old_accounts();
+    host.account_use.running_addresses = {"192.168.0.68"};
+
+    EXPECT_THAT(
+        accounts_to_drop(wanted_three().config, host.account_use, host.server.accounts),
+        Not(testing::Contains(HasSubstr("192.168.0.68"))));
+}
+
+TEST(TheAccounts, StayWhileSomebodyElseReliesOnThem)
+{
+    auto host = host_with_old_accounts();
+    host.account_use.sessions = {{"mmm_replication", "192.168.0.50", "M1"}};
+    host.account_use.definers = {"'mmm_agent'@'%'"};
+
+    const auto steps = plan_host(wanted_three().config, host);
+
+    ASSERT_FALSE(steps);
+    EXPECT_THAT(
+        steps.error().message,
+        AllOf(
+            HasSubstr("192.168.0.50 is logged in as mmm_replication on M1"),
+            HasSubstr("'mmm_agent'@'%' is the definer")));
 }
 
 /// Names and values of an option file, without comments.

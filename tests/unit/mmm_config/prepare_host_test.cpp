@@ -134,11 +134,11 @@ TEST_F(Preparing, TakesAChangeOfPasswordsBackThatFailsHalfWay)
     host.answers.insert(
         host.answers.begin(),
         {"FROM mysql.user",
-         std::string("'mmm_agent'@'localhost'\n'mmm_agent'@'192.168.0.%'\n'mmm_replication'@'192."
-                     "168.0.%'\n")});
+         std::string("'mmm_agent'@'localhost'\n'mmm_agent'@'192.168.0.65'\n'mmm_replication'@'192."
+                     "168.0.65'\n")});
     host.answers.insert(
         host.answers.begin(),
-        {"'mmm_replication'@'192.168.0.%' IDENTIFIED BY 'secret-r'",
+        {"'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r'",
          Error{Errc::tool_failed, "it was used before"}});
 
     EXPECT_THAT(

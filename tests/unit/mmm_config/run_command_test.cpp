@@ -584,10 +584,11 @@ TEST_F(TheProgram, PrintsGrantsAndTables)
     const auto existing = run("grants --server mysql-9.7 --existing").text;
     EXPECT_THAT(existing, HasSubstr("CREATE USER 'mmm_agent'@'localhost' IDENTIFIED"));
     EXPECT_THAT(existing, Not(HasSubstr("CREATE USER 'mmm_replication'")));
-    EXPECT_THAT(existing, Not(HasSubstr("'mmm_agent'@'%' IDENTIFIED")));
+    EXPECT_THAT(existing, Not(HasSubstr("'mmm_agent'@<address of a host> IDENTIFIED")));
     EXPECT_THAT(
         existing,
-        HasSubstr("GRANT REPLICATION SLAVE, CONNECTION_ADMIN ON *.* TO 'mmm_replication'@'%'"));
+        HasSubstr("GRANT REPLICATION SLAVE, CONNECTION_ADMIN ON *.* TO 'mmm_replication'@<address "
+                  "of a host>"));
     EXPECT_THAT(run("grants --table").text, HasSubstr("| MariaDB | for |"));
     EXPECT_THAT(run("directives").text, HasSubstr("| `<host>` | peer |"));
     EXPECT_EQ(run("--version").text, "mmm_config 1.2.3\n");

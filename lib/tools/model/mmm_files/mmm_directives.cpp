@@ -177,6 +177,20 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "tls_secret",
+        .here = "20 random characters or more, from which mmm_config host makes the authority that "
+                "signs the servers' certificates",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "account_addresses",
+        .type = names,
+        .here = "addresses other than their ip from which the hosts log in to each other",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "quorum_device",
         .here = "NAME=ADDRESS of a machine with corosync-qnetd",
         .taken_over = true,
@@ -674,7 +688,7 @@ const MmmDirective* find_mmm_directive(MmmSection section, std::string_view name
 
 bool is_mmm_secret(std::string_view directive)
 {
-    return directive.ends_with("_password");
+    return directive.ends_with("_password") || directive.ends_with("_secret");
 }
 
 std::string

@@ -28,29 +28,26 @@
 
 - name: Give each host the file
   vars:
-    mmm_ha_text: "{{ mmm_ha_cluster_conf or hostvars[mmm_ha_first].mmm_ha_drafted.content | b64decode }}"
+    mmm_ha_whole_text: "{{ mmm_ha_cluster_conf or hostvars[mmm_ha_first].mmm_ha_drafted.content | b64decode }}"
+    mmm_ha_text: >-
+      {{ mmm_ha_whole_text if inventory_hostname in mmm_ha_hosts else mmm_ha_whole_text | regex_replace(mmm_ha_database_secrets, '') }}
   block:
-    - name: Create /etc/mmm-ha on a machine without the agents
-      ansible.builtin.file:
-        path: /etc/mmm-ha
-        state: directory
-        mode: "0755"
-      when: inventory_hostname not in mmm_ha_hosts
-
     - name: Write cluster.conf
       ansible.builtin.copy:
         content: "{{ mmm_ha_text }}"
         dest: /etc/mmm-ha/cluster.conf
         owner: root
         mode: "0600"
+      when: inventory_hostname in mmm_ha_hosts
       diff: false
       no_log: true
 
-    - name: Give each host the draft, for check mode
+    # The third vote needs the file only during this run.
+    - name: Give the draft to the third vote, and in check mode to each host
       ansible.builtin.command:
         cmd: install -D -m 600 /dev/stdin {{ mmm_ha_draft }}/cluster.conf
         stdin: "{{ mmm_ha_text }}"
-      when: ansible_check_mode
+      when: ansible_check_mode or inventory_hostname not in mmm_ha_hosts
       check_mode: false
       changed_when: false
       no_log: true

@@ -9,6 +9,10 @@ mmm_ha_first: >-
 # The wanted cluster.conf is made here, so that check mode can plan with it.
 mmm_ha_draft: /run/mmm-ha-ansible
 mmm_ha_mode: "--json {{ '--dry-run' if ansible_check_mode else '--yes' }}"
-mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode else '/etc/mmm-ha' }}"
+mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode or inventory_hostname not in mmm_ha_hosts else '/etc/mmm-ha' }}"
 mmm_ha_plan: "{{ hostvars[mmm_ha_first].mmm_ha_planned.stdout | default('{\"take_over\": false}') | from_json }}"
+mmm_ha_database_secrets: '(?m)^[ \t#]*((agent|replication|monitor|tools)_password|tls_secret)\b.*\n?'
+# A quorum device sends no alerts, and so gets no secrets of their recipients.
+mmm_ha_is_node: >-
+  {{ inventory_hostname in mmm_ha_hosts or 'the quorum device:' not in (mmm_ha_host.stdout | default('')) }}
 mmm_ha_line_break: "\n"

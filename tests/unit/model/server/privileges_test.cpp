@@ -202,9 +202,10 @@ TEST(TheMonitoringAccount, IsMadeOnlyWhenItIsWantedAndMayOnlyLook)
     names.monitor = "mmm_monitor";
     const auto with = *account_statements(series("mariadb-10.11"), names);
     EXPECT_NE(
-        with.find("CREATE USER 'mmm_monitor'@'%' IDENTIFIED BY <password of mmm_monitor> PASSWORD "
+        with.find("CREATE USER 'mmm_monitor'@<address of a host> IDENTIFIED BY <password of "
+                  "mmm_monitor> PASSWORD "
                   "EXPIRE NEVER;\n"
-                  "GRANT SLAVE MONITOR ON *.* TO 'mmm_monitor'@'%';\n"),
+                  "GRANT SLAVE MONITOR ON *.* TO 'mmm_monitor'@<address of a host>;\n"),
         std::string::npos);
     names.monitor = names.agent;
     EXPECT_FALSE(account_statements(series("mariadb-10.11"), names));

@@ -1,0 +1,234 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/tools/setup/account_look.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/ip_address.h"
+#include "lib/base/text.h"
+#include "lib/model/server/account_statements.h"
+#include "lib/model/stored/stored_state.h"
+#include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/installation.h"
+
+#include <algorithm>
+
+namespace mmm::config_tool {
+
+namespace {
+
+/// "'mmm_agent', 'mmm_replication'"
+std::string users_in_sql(const model::MmmConfig& config)
+{
+    std::vector<std::string> users;
+    for (const auto& account : model::mmm_accounts(config).accounts) {
+        users.push_back(model::sql_string(account.user));
+    }
+    return join(users, ", ");
+}
+
+std::vector<std::string> running_addresses(const AccountLook& look)
+{
+    std::vector<std::string> addresses;
+    if (!look.has_database) {
+        return addresses;
+    }
+    // It fails for a resource without that parameter, too.
+    const auto map = look.host.run(
+        {"crm_resource",
+         "--resource",
+         std::string(model::database_id),
+         "--get-parameter",
+         "host_map"});
+    for (const auto& entry : split(map.value_or(""), "; \t\r\n")) {
+        if (auto address = entry.substr(entry.find(':') + 1); net::parse_ip_address(address)) {
+            addresses.push_back(std::move(address));
+        }
+    }
+    return addresses;
+}
+
+/// A host with several addresses need not send from the one at which it is reached.
+Result<> check_source_addresses(const AccountLook& look, const std::vector<std::string>& members)
+{
+    for (const auto& other : look.config.hosts) {
+        const auto route =
+            split(look.host.run({"ip", "-oneline", "route", "get", other.text("ip")}).value_or(""));
+        const auto source = std::ranges::find(route, "src");
+        if (route.end() - source >= 2 && !contains(members, as_account_host(*(source + 1)))) {
+            return Error{
+                Errc::refused,
+                cat("this host reaches ",
+                    other.name(),
+                    " from ",
+                    *(source + 1),
+                    ", and the cluster's accounts would not work from there. Nothing was changed. "
+                    "Add \"account_addresses ",
+                    *(source + 1),
+                    "\" at the top of cluster.conf on all hosts")};
+        }
+    }
+    return {};
+}
+
+/// A server without skip_name_resolve shows its clients by name.
+std::string address_of_client(const AccountLook& look, const std::string& shown)
+{
+    auto client = shown.substr(0, shown.rfind(':'));
+    if (net::parse_ip_address(client)) {
+        return as_account_host(client);
+    }
+    const auto found = split(look.host.run({"getent", "ahosts", "--", client}).value_or(""));
+    return found.empty() ? client : as_account_host(found.front());
+}
+
+/// On all hosts: a replica of the writer's address comes to this server after the next failover.
+Result<std::vector<AccountSession>> find_sessions(const AccountLook& look)
+{
+    const auto statement =
+        cat("SELECT USER, HOST FROM information_schema.PROCESSLIST WHERE HOST LIKE '%:%' AND HOST "
+            "NOT LIKE 'localhost:%' AND USER IN (",
+            users_in_sql(look.config),
+            ")");
+    const auto login = agent_login(look.config);
+    RETURN_IF_ERROR(login);
+    std::vector<AccountSession> sessions;
+    for (const auto& server : look.config.hosts) {
+        // Another server may be down or not prepared yet; "mmm_config host" asks it there.
+        const auto answer =
+            server.name() == look.name
+                ? look.ask(statement)
+                : ask_over_network(look.host, look.client, server, *login, statement).value_or("");
+        RETURN_IF_ERROR(answer);
+        for (const auto& line : split(*answer, "\n")) {
+            if (const auto cells = split(line, "\t"); cells.size() == 2) {
+                sessions.push_back({cells[0], address_of_client(look, cells[1]), server.name()});
+            }
+        }
+    }
+    return sessions;
+}
+
+Result<std::vector<std::string>> find_definers(const AccountLook& look)
+{
+    std::vector<std::string> questions;
+    for (const auto* table : {"VIEWS", "ROUTINES", "TRIGGERS", "EVENTS"}) {
+        questions.push_back(cat("SELECT DISTINCT DEFINER FROM information_schema.", table));
+    }
+    const auto answer = look.ask(join(questions, ";\n"));
+    RETURN_IF_ERROR(answer);
+    std::vector<std::string> definers;
+    for (const auto& line : split(*answer, "\n")) {
+        const auto sign = line.rfind('@');
+        definers.push_back(account_name(line.substr(0, sign), line.substr(sign + 1)));
+    }
+    return definers;
+}
+
+Result<std::vector<TlsDemand>> find_demands(const AccountLook& look)
+{
+    std::string parts;
+    for (const auto& [word, column] :
+         {std::pair{"CIPHER", "ssl_cipher"},
+          {"ISSUER", "x509_issuer"},
+          {"SUBJECT", "x509_subject"}}) {
+        parts += cat(", IF(", column, " = '', '', CONCAT(' ", word, " ', QUOTE(", column, ")))");
+    }
+    const auto answer = look.ask(
+        cat("SELECT User, Host, CONCAT('REQUIRE', CASE ssl_type WHEN 'ANY' THEN ' SSL' WHEN 'X509' "
+            "THEN ' X509' ELSE '' END",
+            parts,
+            ") FROM mysql.user WHERE ssl_type <> '' AND User IN (",
+            users_in_sql(look.config),
+            ")"));
+    RETURN_IF_ERROR(answer);
+    std::vector<TlsDemand> demands;
+    for (const auto& line : split(*answer, "\n")) {
+        if (const auto cells = split(line, "\t"); cells.size() == 3) {
+            demands.push_back({account_name(cells[0], cells[1]), cells[2]});
+        }
+    }
+    return demands;
+}
+
+} // namespace
+
+Result<std::string> ask_over_network(
+    ThisHost& host,
+    const std::string& client,
+    const model::MmmValues& other,
+    const std::string& login,
+    std::string_view statement)
+{
+    return host.run(
+        {client,
+         "--defaults-file=/dev/stdin",
+         cat("--host=", other.text("ip")),
+         cat("--port=", other.text("mysql_port")),
+         "--connect-timeout=2",
+         "--batch",
+         "--skip-column-names",
+         cat("--execute=", statement)},
+        login);
+}
+
+Result<AccountUse>
+find_account_use(const AccountLook& look, const std::vector<std::string>& accounts)
+{
+    RETURN_IF_ERROR(check_account_addresses(look.config));
+    AccountUse use{
+        .running_addresses = running_addresses(look),
+        .earlier_addresses =
+            split(look.host.read(model::stored_path("account-addresses")).value_or(""))};
+    RETURN_IF_ERROR(check_source_addresses(look, member_addresses(look.config, use)));
+    auto demands = find_demands(look);
+    RETURN_IF_ERROR(demands);
+    use.demands = *std::move(demands);
+    if (accounts_to_drop(look.config, use, accounts).empty()) {
+        return use;
+    }
+    auto sessions = find_sessions(look);
+    auto definers = find_definers(look);
+    RETURN_IF_ERROR(sessions);
+    RETURN_IF_ERROR(definers);
+    use.sessions = *std::move(sessions);
+    use.definers = *std::move(definers);
+    return use;
+}
+
+Result<> record_account_addresses(ThisHost& host, const std::vector<std::string>& addresses)
+{
+    const auto path = model::stored_path("account-addresses");
+    const auto text = cat(join(addresses, "\n"), "\n");
+    return host.read(path) == text ? Result<>() : host.write(path, text, false);
+}
+
+std::vector<std::string> hosts_without_accounts_for(
+    const model::MmmConfig& config, const std::vector<std::string>& joining, ThisHost& host)
+{
+    const auto installation = find_installation(host);
+    const auto login = agent_login(config);
+    std::vector<std::string> lacking;
+    if (joining.empty() || !installation || !login) {
+        return lacking;
+    }
+    for (const auto& member : config.hosts) {
+        const auto lacks_accounts = [&](const std::string& name) {
+            const auto address = as_account_host(config.host(name)->text("ip"));
+            const auto statement =
+                cat("SELECT COUNT(DISTINCT User) < 2 FROM mysql.user WHERE User IN (",
+                    users_in_sql(config),
+                    ") AND (",
+                    model::sql_string(address),
+                    " LIKE Host OR Host LIKE '%/%')");
+            return trim(ask_over_network(host, installation->client, member, *login, statement)
+                            .value_or("")) == "1";
+        };
+        if (!contains(joining, member.name()) && std::ranges::any_of(joining, lacks_accounts)) {
+            lacking.push_back(member.name());
+        }
+    }
+    return lacking;
+}
+
+} // namespace mmm::config_tool
