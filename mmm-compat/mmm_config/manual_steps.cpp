@@ -11,6 +11,7 @@
 #include "lib/node/configured_settings.h"
 #include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
+#include "lib/tools/setup/account_look.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/leave_plan.h"
@@ -219,6 +220,35 @@ struct OutsideComparison {
         }
     }
 
+    void compare_logins(ThisHost& host)
+    {
+        if (lacks_authority(config, host)) {
+            refuse("tls_secret is new to this host; first: \"mmm_config host\" on each host, then "
+                   "mmm_control restart --all");
+        }
+        const auto recorded = recorded_account_addresses(host);
+        for (const auto& address : config.top.list("account_addresses")) {
+            if (!recorded.empty() && !contains(recorded, as_account_host(address))) {
+                refuse(
+                    "there are no accounts for ",
+                    address,
+                    "; first: \"mmm_config host\" on each host");
+            }
+        }
+        AccountUse use;
+        for (const auto& [name, address] : running.host_map) {
+            use.running_addresses.push_back(address);
+        }
+        for (const auto& address : recorded) {
+            if (!contains(member_addresses(config, use), address)) {
+                difference.notes.push_back(
+                    cat("stays: the accounts for ",
+                        address,
+                        "; \"mmm_config host\" on each host drops them"));
+            }
+        }
+    }
+
     void compare_settings(const model::NameValues& settings)
     {
         const auto differs = [&](const char* name) {
@@ -283,6 +313,7 @@ void add_manual_steps(
     outside.compare_watchdog(host, configuration.properties);
     outside.compare_places(*database);
     outside.compare_accounts(host.read(outside.running.credentials).value_or(""));
+    outside.compare_logins(host);
     if (!settings.empty()) {
         outside.compare_settings(assignments_in(settings));
     }

@@ -196,7 +196,8 @@ class AMovedHost(Runbooks):
     def test_another_address_for_a_host(self):
         self.start_pcsd()
         self.run_on("M1", "sh", "-c", "sed -n 's/^cluster_password *//p' /etc/mmm-ha/cluster.conf | pcs host auth -u hacluster M1 M2 slave1")
-        self.describe(self.description().replace("192.168.0.66", "192.168.0.80"))
+        self.before_the_move = self.description()
+        self.describe(self.before_the_move.replace("192.168.0.66", "192.168.0.80"))
         for command in (["diff"], ["apply", "--yes"]):
             with self.assertRaisesRegex(AssertionError, "but Corosync has 192.168.0.66"):
                 self.run_on("M1", "mmm_config", *command)
@@ -209,7 +210,11 @@ class AMovedHost(Runbooks):
             self.wait_for_writes(run, time.time(), 90)
         self.assert_nothing_lost(run, ["M2"])
 
+    def lab_announce_the_address(self):
+        self.describe(f"account_addresses 192.168.0.80\n{self.before_the_move}")
+
     def lab_renumber_M2(self):
+        self.describe(self.description().replace("192.168.0.66", "192.168.0.80"))
         self.run_on("M2", "sh", "-ec", "ip address del 192.168.0.66/24 dev eth0; ip address add 192.168.0.80/24 dev eth0")
         for node in NODES:
             self.run_on(node, "sed", "-i", "s/192.168.0.66/192.168.0.80/", "/etc/hosts")

@@ -178,8 +178,7 @@ find_account_use(const AccountLook& look, const std::vector<std::string>& accoun
     RETURN_IF_ERROR(check_account_addresses(look.config));
     AccountUse use{
         .running_addresses = running_addresses(look),
-        .earlier_addresses =
-            split(look.host.read(model::stored_path("account-addresses")).value_or(""))};
+        .earlier_addresses = recorded_account_addresses(look.host)};
     RETURN_IF_ERROR(check_source_addresses(look, member_addresses(look.config, use)));
     auto demands = find_demands(look);
     RETURN_IF_ERROR(demands);
@@ -194,6 +193,11 @@ find_account_use(const AccountLook& look, const std::vector<std::string>& accoun
     use.sessions = *std::move(sessions);
     use.definers = *std::move(definers);
     return use;
+}
+
+std::vector<std::string> recorded_account_addresses(ThisHost& host)
+{
+    return split(host.read(model::stored_path("account-addresses")).value_or(""));
 }
 
 Result<> record_account_addresses(ThisHost& host, const std::vector<std::string>& addresses)

@@ -35,6 +35,9 @@ struct AccountLook {
 Result<AccountUse>
 find_account_use(const AccountLook& look, const std::vector<std::string>& accounts);
 
+/// For which "mmm_config host" has last made accounts on this host; none before its first run.
+std::vector<std::string> recorded_account_addresses(ThisHost& host);
+
 /// For the next find_account_use(), once the server has these accounts and no others.
 Result<> record_account_addresses(ThisHost& host, const std::vector<std::string>& addresses);
 

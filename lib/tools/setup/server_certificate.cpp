@@ -224,6 +224,16 @@ Result<> write_certificates(const WriteCertificates& step, ThisHost& host)
     return {};
 }
 
+bool lacks_authority(const model::MmmConfig& config, ThisHost& host)
+{
+    const auto trusted = host.read(db::trusted_authorities);
+    if (!trusted || !config.top.given("tls_secret")) {
+        return false;
+    }
+    const auto authority = tls::Authority::of_secret(config.top.text("tls_secret"));
+    return authority && trusted->find(authority->name()) == std::string::npos;
+}
+
 Result<> forget_verified_servers(ThisHost& host)
 {
     const std::string folder(model::lasting_directory);

@@ -42,6 +42,9 @@ plan_certificates(const model::MmmConfig& config, const ServerWithTls& server, T
 
 Result<> write_certificates(const WriteCertificates& step, ThisHost& host);
 
+/// True if the host has authorities, but not the one of the description's tls_secret.
+bool lacks_authority(const model::MmmConfig& config, ThisHost& host);
+
 /// For a host that is in no cluster yet: whatever the others have shown in an earlier one, none of
 /// them can tell it now that this has changed.
 Result<> forget_verified_servers(ThisHost& host);

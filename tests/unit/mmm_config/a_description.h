@@ -36,7 +36,8 @@ inline Wanted wanted_by(const std::string& text)
 
 inline Wanted wanted_three()
 {
-    return wanted_by(description_text(three_hosts(), {"secret-a", "secret-r", "secret-c"}));
+    return wanted_by(description_text(
+        three_hosts(), {"secret-a", "secret-r", "secret-c", "secret-t-of-20-letters"}));
 }
 
 } // namespace mmm::config_tool

@@ -41,6 +41,8 @@ protected:
             {"/etc/my.cnf.d", ""},
             {"/etc/my.cnf.d/zz-mmm.cnf", settings_text({model::ServerFamily::mysql, 8, 0}, {})},
             {"/etc/default/sbd", "SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\n"},
+            {"/etc/mysql/mmm-ha/ca.pem", ""},
+            {"/var/lib/mmm-ha/account-addresses", "192.168.0.65\n"},
             {passwords_path, "[mmm_agent]\npassword=a\n[mmm_replication]\npassword=r\n"}};
         host.answers = {
             {"totem.",
@@ -112,6 +114,8 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
          {"main\n<role main>\nhosts M1, M2\nips 192.168.0.90\nmode exclusive\n</role>"}},
         {"sync_relay_log", {"on", "mmm_config host"}},
         {"skip_name_resolve", {"off", "mmm_config host"}},
+        {"tls_secret", {"another-secret-of-20-letters", "mmm_config host"}},
+        {"account_addresses", {"192.168.1.65", "mmm_config host"}},
         {"cluster_name", {"other", "cluster_name mmm"}},
         {"quorum_device", {"arbiter=192.168.0.60", "then mmm_config cluster"}},
         {"voter", {"arbiter=192.168.0.60", "pcs cluster node add arbiter"}},

@@ -262,7 +262,7 @@ TEST(ANewPassword, IsTriedFirstAndLeavesTheOtherAccountAlone)
         AllOf(testing::EndsWith("IDENTIFIED BY 'secret-r';\n"), Not(HasSubstr("secret-a"))));
     EXPECT_THAT(
         change.undo,
-        HasSubstr("ALTER USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'older';"));
+        HasSubstr("ALTER USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'older', "));
 }
 
 TEST(AccountsWithHostNames, AreFoundAmongOthers)

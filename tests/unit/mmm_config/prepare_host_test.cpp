@@ -40,6 +40,7 @@ protected:
                          "2: eth0 inet 192.168.0.66/24 brd 192.168.0.255 scope global eth0\n")},
             {"AS '#answer'", answers_of_new_server()},
             {"VERSION()", std::string("1 10.11.6-MariaDB-0+deb12u1-log\n")},
+            {"'';\nSHOW GLOBAL VARIABLES", std::string("have_ssl\tDISABLED\n")},
             {"FROM mysql.user", std::string("'root'@'localhost'\n")},
             {"--execute=SELECT 1", Error{Errc::tool_failed, "access denied"}}};
     }
@@ -211,7 +212,8 @@ TEST_F(Preparing, IsNotReadyWithoutPcsd)
 
 TEST_F(Preparing, NamesTheLineForADataDirectoryElsewhere)
 {
-    host.answers.emplace_back("SHOW GLOBAL VARIABLES", std::string("datadir\t/srv/db/\n"));
+    host.answers.insert(
+        host.answers.begin(), {"'';\nSHOW GLOBAL VARIABLES", std::string("datadir\t/srv/db/\n")});
     host.answers.emplace_back("-ef", Error{Errc::tool_failed, ""});
 
     EXPECT_THAT(prepare().messages, ElementsAre(HasSubstr("write \"mysql_datadir /srv/db\" into")));
