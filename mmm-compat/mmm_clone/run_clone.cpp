@@ -259,14 +259,11 @@ private:
     Result<bool> begin(const ClonePlan& plan)
     {
         cluster_.say(command_.json ? to_json(plan) : to_text(plan, wish_));
-        if (command_.dry_run) {
-            return false;
-        }
         if (!plan.has_room && !wish_.discard) {
             if (auto ended = end_look(); !ended) { // the answer may take long
                 return std::move(ended).error();
             }
-            if (!plan.has_room_alone ||
+            if (!plan.has_room_alone || command_.dry_run ||
                 !cluster_.ask(cat("Remove the old data of ", wish_.to, " first?"))) {
                 return Error{
                     Errc::refused,
@@ -275,6 +272,9 @@ private:
                         plan.has_room_alone ? "; add --discard to remove the old data first" : "")};
             }
             wish_.discard = true;
+        }
+        if (command_.dry_run) {
+            return false;
         }
         model::NameValues own{
             {"work", "copy"},

@@ -99,7 +99,10 @@ public:
                 "compare the replicas' data with the writer's, beside the writes; until then "
                 "there is no safe failover");
             doubted->insert(doubted->begin(), {"mmm_control", "compare"});
-            RETURN_IF_ERROR(host_.run_to_its_end(*doubted));
+            // It fails at a difference too. What it has recorded for each host decides.
+            if (const auto compared = host_.run_to_its_end(*doubted); !compared) {
+                host_.tell(compared.error().message);
+            }
             doubted = read_doubted_hosts();
         }
         RETURN_IF_ERROR(doubted);

@@ -55,7 +55,7 @@ public:
     }
 
 private:
-    /// The answer when nothing is changed. With --strict both forms end with the same status.
+    /// The answer when nothing is changed. Both forms end with the same status.
     [[nodiscard]] Reply report(std::string sentence, std::string_view refusal) const
     {
         if (!line_.command->json) {

@@ -91,7 +91,7 @@ std::string forms_of(const ControlDeclaration& declaration, std::string_view nam
     return cat(usage_lines(declaration, true, name), usage_lines(declaration, false, name));
 }
 
-std::string details_text(const CommandDetails& details)
+std::string details_text(const CommandDetails& details, bool is_of_mmm)
 {
     auto text = cat(model::wrap_text(details.about, help_page_width, 0), "\n");
     text += details.options.empty() ? "" : "\nOptions:\n";
@@ -105,8 +105,9 @@ std::string details_text(const CommandDetails& details)
     }
     return cat(
         text,
-        "\nIn a script put --strict before the command: an error then gives an exit status other "
-        "than 0.\n"
+        is_of_mmm ? "\nIn a script put --strict before the command: an error then gives an exit "
+                    "status other than 0.\n"
+                  : "\nThe exit status is 0 only if the command has succeeded and found no fault.\n",
         "For more, see man 8 mmm_control.\n");
 }
 
@@ -150,6 +151,16 @@ command::Words nearest_commands(const ControlDeclaration& declaration, std::stri
     return nearest;
 }
 
+/// True for any other word too: MMM has answered it as an invalid command.
+bool is_command_of_mmm(const command::Words& words)
+{
+    const ControlDeclaration declaration;
+    const auto meant = words.empty() ? command::Words() : nearest_commands(declaration, words[0]);
+    return meant.empty() || std::ranges::any_of(meant, [&](const std::string& name) {
+               return !usage_lines(declaration, true, name).empty();
+           });
+}
+
 } // namespace
 
 CommandLine parse_command_line(const std::vector<std::string>& arguments)
@@ -159,6 +170,7 @@ CommandLine parse_command_line(const std::vector<std::string>& arguments)
     line.empty = words.empty();
     line.line = join(words, " ");
     line.command = find_command(split(line.line));
+    line.is_of_mmm = is_command_of_mmm(split(line.line));
     return line;
 }
 
@@ -176,7 +188,8 @@ std::string help_text(std::string_view name)
 {
     const ControlDeclaration declaration;
     if (const auto* details = declaration.details(name)) {
-        return cat(forms_of(declaration, name), "\n", details_text(*details));
+        const bool is_of_mmm = !usage_lines(declaration, true, name).empty();
+        return cat(forms_of(declaration, name), "\n", details_text(*details, is_of_mmm));
     }
     return cat(
         "Valid commands are:\n",
@@ -184,7 +197,7 @@ std::string help_text(std::string_view name)
         "\nMore commands:\n",
         usage_lines(declaration, false, {}),
         help_line("<command> --json", "answer in JSON, for every command that reports"),
-        help_line("--strict <command>", "for scripts: exit with 1 on an error, 2 on wrong usage"),
+        help_line("--strict <command>", "MMM's commands too exit with 1 or 2 on an error"),
         help_line("help <command>", "explain the options of <command>, with an example"),
         help_line("<command> --help", "the same"));
 }

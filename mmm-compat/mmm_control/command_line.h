@@ -70,7 +70,8 @@ struct Command {
 
 struct CommandLine {
     std::string cluster;            ///< after the @, or empty
-    bool strict = false;            ///< --strict: the exit status tells of errors
+    bool strict = false;            ///< --strict: MMM's commands report errors by their status too
+    bool is_of_mmm = true;          ///< false for a command that MMM lacks, even if it is mistyped
     bool empty = true;              ///< no word besides these
     std::string line;               ///< the words as they were given, joined by blanks
     std::optional<Command> command; ///< none: no such command, or a wrong number of arguments

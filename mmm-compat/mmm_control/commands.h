@@ -63,8 +63,8 @@ struct ClusterLook {
 Result<ClusterLook>
 look_at_cluster(ControlCluster& cluster, const std::string& name, const Limits& limits);
 
-/// The exit status of --strict: 1 for a refusal or bad news, 2 for an invalid command, else that of
-/// the reply.
+/// The exit status of the commands that MMM lacks, and of all with --strict: 1 for a refusal or bad
+/// news, 2 for an invalid command, else that of the reply.
 int strict_status(const Reply& reply);
 
 /// The reply when nothing can be seen: MMM's sentence when the cluster does not answer, which ends

@@ -189,7 +189,7 @@ void ControlDeclaration::add_status_and_why()
         "status",
         "Says whether all is well and whether a failover would work now. Then it lists each host "
         "with its role, state, replication source and lag, and the warnings.",
-        {"status", "status --watch 5", "--strict status --json"});
+        {"status", "status --watch 5", "status --json"});
     auto& status =
         only_reads(add(program_, "status", Verb::status, [this] { return take_watch(); }));
     const auto& json = add_json(status);
@@ -202,7 +202,7 @@ void ControlDeclaration::add_status_and_why()
         "why",
         "Lists what is wrong, each problem with its cause and the next step. Then it names the "
         "writer and the failover candidate. With <host> the other hosts are left out.",
-        {"why", "why M2", "--strict why --json"});
+        {"why", "why M2", "why --json"});
     auto& why = only_reads(add(program_, "why", Verb::why));
     add_json(why);
     add_argument(why, "host", hosts());
@@ -215,7 +215,7 @@ void ControlDeclaration::add_plan()
         "A dry run that changes nothing. 'plan move_role' lists the steps of a switchover and what "
         "would prevent it. 'plan lose' says whether writes would go on if one or two hosts died "
         "now, and whether data could be lost; without a host it tries each host in turn.",
-        {"plan move_role writer M2", "plan lose M1", "--strict plan lose --json"});
+        {"plan move_role writer M2", "plan lose M1", "plan lose --json"});
     auto& plan = program_.add_command("plan", "");
     usages_.push_back(
         {"plan move_role <role> <host>", "dry run: show a move's steps and obstacles"});
@@ -244,7 +244,7 @@ void ControlDeclaration::add_drill_and_history()
         "drill",
         "Moves the writer to the other master and back, while a test client writes. Reports the "
         "time without writes, and any lost write. Your clients are interrupted twice.",
-        {"drill", "--strict drill --yes --json"});
+        {"drill", "drill --yes --json"});
     auto& drill = add(program_, "drill", Verb::drill, [this] {
         if (flag_) {
             parsed_.verb = has("--kill") ? Verb::drill_kill : Verb::drill_fence;
@@ -321,7 +321,7 @@ void ControlDeclaration::add_promote_and_restart()
         "restart",
         "Restarts a database server, and waits until it has caught up. The writer role is moved "
         "away first. After an interruption the same command continues.",
-        {"restart M2", "--strict restart --all"});
+        {"restart M2", "restart --all"});
     auto& restart = add(
         program_, "restart", Verb::restart, [this] { return flag_ == parsed_.arguments.empty(); });
     add_option(restart, {"--all", "restart every server in turn, the writer last"}, &flag_);
@@ -349,7 +349,7 @@ void ControlDeclaration::add_quarantine()
         "Lists the transactions that a quarantined host has and the writer lacks, and whether each "
         "one conflicts with the writer's rows. Run this as root on <host>: it reads that host's "
         "binary log. No transaction is applied.",
-        {"quarantine M1", "--strict quarantine --sql --login app.cnf M1"});
+        {"quarantine M1", "quarantine --sql --login app.cnf M1"});
     auto& quarantine = add(program_, "quarantine", Verb::quarantine, [this] {
         parsed_.verb = flag_ ? Verb::end_quarantine : Verb::quarantine;
         parsed_.changes_something = flag_;
@@ -393,7 +393,7 @@ void ControlDeclaration::add_report()
     describe(
         "report",
         "Writes versions, configuration, states and this host's logs into a tar archive, without "
-        "passwords. Needs root. Look into the archive before you publish it.",
+        "passwords and without the values of rows. Needs root.",
         {"report --hours 24"});
     auto& report = add(program_, "report", Verb::report, [this] {
         constexpr int most_hours = 24 * 365;
@@ -418,7 +418,7 @@ void ControlDeclaration::add_compare()
         "what differs. A standby cluster is compared with its source. Clients can write meanwhile, "
         "and no data is changed. A row that seems to differ is locked on the writer for a second "
         "at most.",
-        {"compare", "compare --tables shop,crm.users M2", "--strict compare --json"});
+        {"compare", "compare --tables shop,crm.users M2", "compare --json"});
     auto& compare = add(program_, "compare", Verb::compare, [this] {
         parsed_.tables = split(value_, ",");
         return has("--tables") != parsed_.tables.empty();

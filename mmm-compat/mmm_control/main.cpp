@@ -141,6 +141,12 @@ int main(int argc, char** argv)
     if (!reply.error.empty()) {
         mmm::command::print_message("mmm_control", reply.error);
     }
-    const bool strict = line.strict || environment_value("MMM_STRICT") == "1";
-    return strict ? mmm::control::strict_status(reply) : reply.exit_status;
+    if (line.is_of_mmm && !line.strict && environment_value("MMM_STRICT") != "1") {
+        return reply.exit_status;
+    }
+    if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
+        mmm::command::print_message("mmm_control", "could not write all of the output");
+        return EXIT_FAILURE;
+    }
+    return mmm::control::strict_status(reply);
 }

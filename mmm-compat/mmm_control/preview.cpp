@@ -80,7 +80,7 @@ MoveOutlook outlook_of(const model::MovePlan& plan, const model::MoveSituation& 
     return outlook;
 }
 
-/// move_role would answer `reply` at once. With --strict both forms end with the same status.
+/// move_role would answer `reply` at once. Both forms end with the same status.
 Reply preview_without_move(const Command& command, Reply reply)
 {
     if (!command.json || reply.exit_status != 0) {
@@ -124,27 +124,27 @@ Reply plan_move_role(const CommandLine& line, const CommandContext& context, con
     const auto situation = context.servers.observe_move(
         look.cluster, look.roles, plan, Deadline::after(limits.servers));
     if (situation) {
+        const auto outlook = outlook_of(plan, *situation);
         return Reply{
-            command.json ? outlook_json(command, outlook_of(plan, *situation))
-                         : cat(heading, model::render_preview(plan, *situation))};
+            .output = command.json ? outlook_json(command, outlook)
+                                   : cat(heading, model::render_preview(plan, *situation)),
+            .is_bad_news = !outlook.objections.empty() || !situation->rules_error.empty()};
     }
     const auto versions =
         model::describe_followers(model::sort_followers(model::series_of_hosts(look.roles), host));
     const auto unasked = cat("the servers were not asked: ", situation.error().message);
-    if (command.json) {
-        return Reply{outlook_json(
-            command,
-            {.outcome = "unknown",
-             .from = plan.from,
-             .not_known = {unasked},
-             .versions = versions})};
-    }
+    const MoveOutlook unknown{
+        .outcome = "unknown", .from = plan.from, .not_known = {unasked}, .versions = versions};
     return Reply{
-        cat(heading,
-            versions.empty() ? "" : cat("versions:\n  ", join(versions, "\n  "), "\n"),
-            "Pacemaker's state does not prevent the move\nnot known: ",
-            unasked,
-            "\n")};
+        .output =
+            command.json
+                ? outlook_json(command, unknown)
+                : cat(heading,
+                      versions.empty() ? "" : cat("versions:\n  ", join(versions, "\n  "), "\n"),
+                      "Pacemaker's state does not prevent the move\nnot known: ",
+                      unasked,
+                      "\n"),
+        .is_bad_news = true};
 }
 
 } // namespace mmm::control

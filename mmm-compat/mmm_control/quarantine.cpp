@@ -182,11 +182,11 @@ Reply list_quarantine(const copies::ThisHost& host, const Command& command, cons
                 review.error().message,
                 ".")};
     }
-    if (command.json) {
-        return Reply{model::stranded_json(*review)};
-    }
-    return Reply{(command.sql ? model::stranded_sql : model::stranded_listing)(
-        *review, local_time_and_zone)};
+    const auto as_text = command.sql ? model::stranded_sql : model::stranded_listing;
+    return Reply{
+        .output =
+            command.json ? model::stranded_json(*review) : as_text(*review, local_time_and_zone),
+        .is_bad_news = !review->gaps.empty()};
 }
 
 /// Under the agent's lock, so that no comparison with a new writer comes in between.

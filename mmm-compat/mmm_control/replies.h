@@ -17,7 +17,7 @@ struct Reply {
     int exit_status = 0;
     std::string error = {};   ///< for stderr, one line; empty for none
     bool silent = false;      ///< all has been said; not even a line break is missing
-    bool is_bad_news = false; ///< no refusal, and yet a failure for --strict
+    bool is_bad_news = false; ///< no refusal, and yet a failure for strict_status()
     bool has_colours = false; ///< its text is filtered already, and main leaves it alone
 };
 

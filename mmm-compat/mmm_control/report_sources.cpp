@@ -188,7 +188,9 @@ private:
         }
         std::error_code ignored;
         words.insert(words.begin(), fs::read_symlink("/proc/self/exe", ignored));
-        return output_of(std::move(words));
+        // "why" ends with 1 when it has found a problem, which is what a report is for.
+        const bool is_verdict = words.back() == "why" && !hosts_.empty();
+        return output_of(std::move(words), is_verdict);
     }
 
     /// Without a cluster they are the agent's defaults.

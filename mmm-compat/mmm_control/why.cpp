@@ -10,6 +10,8 @@
 
 #include <utility>
 
+#include <algorithm>
+
 namespace mmm::control {
 
 namespace {
@@ -48,15 +50,17 @@ Reply why(const CommandLine& line, const CommandContext& context, const Limits& 
     }
     const auto findings =
         model::assess(observe_all(look, context, limits), local_time_and_zone).about(host);
+    Reply reply;
+    reply.is_bad_news = std::ranges::any_of(findings, &model::Finding::is_problem);
     if (line.command->json) {
-        return Reply{
-            Json::object({{"findings", Json::array(findings, model::finding_json)}}).spaced()};
+        reply.output =
+            Json::object({{"findings", Json::array(findings, model::finding_json)}}).spaced();
+        return reply;
     }
-    std::string text;
     for (const auto& finding : findings) {
-        text += why_lines(finding, context.width);
+        reply.output += why_lines(finding, context.width);
     }
-    return Reply{std::move(text)};
+    return reply;
 }
 
 } // namespace mmm::control

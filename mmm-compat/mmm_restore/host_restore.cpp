@@ -175,7 +175,7 @@ std::optional<std::string> word_of(const ThisHost& now)
 }
 
 /// The old data goes when the host has joined the cluster with the new.
-std::string wait_until_joined(const RestoreContext& context, const DataPlaces& places)
+Result<std::string> wait_until_joined(const RestoreContext& context, const DataPlaces& places)
 {
     if (!context.host.enabled) {
         return cat(
@@ -194,9 +194,12 @@ std::string wait_until_joined(const RestoreContext& context, const DataPlaces& p
             return removed ? *word : cat(*word, "; ", removed.error().message);
         }
     }
-    return cat(
-        "is not back in service yet (see mmm_control why); its old data is still in ",
-        places.outgoing);
+    return Error{
+        Errc::timeout,
+        cat(context.host.name,
+            " has the restored data, but is not back in service yet (see mmm_control why); its old "
+            "data is still in ",
+            places.outgoing)};
 }
 
 Outcome failed_on_host(const RestoreContext& context, const DataPlaces& places, const Error& error)
@@ -241,7 +244,11 @@ Outcome finish_exchange(const RestoreContext& context)
     if (!finished) {
         return failed(finished.error());
     }
-    const auto word = wait_until_joined(context, *places);
+    const auto joined = wait_until_joined(context, *places);
+    if (!joined) {
+        return failed(joined.error());
+    }
+    const auto& word = *joined;
     return {
         .text = context.command.json
                     ? Json::object(
@@ -288,8 +295,9 @@ Outcome restore_host(const RestoreContext& context)
     if (!data || !back) {
         return data ? failed(back.error()) : failed_on_host(context, *places, data.error());
     }
-    return restored(
-        context, context.host.name, backup.name, *data, wait_until_joined(context, *places));
+    const auto joined = wait_until_joined(context, *places);
+    return joined ? restored(context, context.host.name, backup.name, *data, *joined)
+                  : failed(joined.error());
 }
 
 } // namespace mmm::restore

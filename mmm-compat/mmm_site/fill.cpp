@@ -152,10 +152,14 @@ Result<> compare_with_source(const ThisSite& site)
     const auto& name = site.settings.source;
     const auto began_at = wall_clock();
     say(cat("# comparing all hosts with ", name));
-    RETURN_IF_ERROR(copies::run_to_end(
+    const auto compared = copies::run_to_end(
         {.argv = {program_path("mmm_control"), cat("@", site.settings.resource), "compare"},
          .output = STDOUT_FILENO},
-        copies::was_told_to_end));
+        copies::was_told_to_end);
+    // It fails at a difference too. What it has recorded for each host decides.
+    if (!compared && compared.error().code != Errc::tool_failed) {
+        return compared.error();
+    }
     const auto now = copies::read_this_host(site.settings.resource, soon());
     RETURN_IF_ERROR(now);
     if (std::ranges::any_of(now->roles.hosts, &model::Host::is_known_to_differ)) {
@@ -169,10 +173,14 @@ Result<> compare_with_source(const ThisSite& site)
         return host.comparison && host.comparison->at >= began_at &&
                host.comparison->result == model::DataResult::equal;
     });
-    say(
-        cat("OK: all hosts replicate from ",
-            name,
-            is_equal ? "" : ", but not all of their data was compared; see above"));
+    if (!is_equal) {
+        return refusal(
+            cat("all hosts replicate from ",
+                name,
+                ", but not all of their data could be compared. The lines above say why; to try "
+                "again: mmm_control compare"));
+    }
+    say(cat("OK: all hosts replicate from ", name));
     return {};
 }
 

@@ -286,8 +286,7 @@ TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
         "    show --json                       - show status as JSON\n"
         "    checks --json [<host> [<check>]]  - show checks status as JSON\n"
         "    <command> --json                  - answer in JSON, for every command that reports\n"
-        "    --strict <command>                - for scripts: exit with 1 on an error, 2 on wrong "
-        "usage\n"
+        "    --strict <command>                - MMM's commands too exit with 1 or 2 on an error\n"
         "    help <command>                    - explain the options of <command>, with an "
         "example\n"
         "    <command> --help                  - the same\n");
