@@ -39,16 +39,20 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
             copies::adoption_command(context.host, mark))};
 }
 
-/// 0 when the archive leads on from no backup.
+/// Up to when the database can be restored; 0 when the archive leads on from no backup.
 Result<std::int64_t> last_restorable(const copies::Store& store, const model::ArchiveIndex& head)
 {
     auto list = copies::list_backups(store);
     RETURN_IF_ERROR(list);
     auto& backups = list->backups;
-    std::erase_if(
-        backups, [&](const auto& each) { return each.is_apart || each.taken_at >= head.until; });
+    std::erase_if(backups, [&](const auto& each) {
+        return each.is_apart || (!each.cluster.empty() && each.cluster != head.cluster);
+    });
     if (backups.empty()) {
         return 0;
+    }
+    if (backups.back().taken_at >= head.until) {
+        return backups.back().taken_at; // the next run tells whether the logs lead on from it
     }
     const auto is_before_backup = [&](const model::Piece& first) {
         return first.until < backups.back().taken_at &&
@@ -65,21 +69,31 @@ Result<std::int64_t> last_restorable(const copies::Store& store, const model::Ar
     return spans.empty() ? 0 : spans.back().to;
 }
 
-void note_restorable(const BackupContext& context, const copies::ArchiveRun& run, Outcome& outcome)
+/// The logs are archived in any case, but without a backup before them nobody can restore them.
+void check_restorable(const BackupContext& context, const copies::ArchiveRun& run, Outcome& outcome)
 {
     const auto now = wall_clock();
     const auto checked =
         config::read_backup_times(context.host.roles.database).chain_checked_at.value_or(0);
     const bool is_known = !run.has_turned && checked <= now && now < checked + chain_check_seconds;
     const auto until = is_known ? run.head.until : last_restorable(context.store, run.head);
-    if (!until) {
-        outcome.messages.push_back(cat("warning: ", until.error().message));
-        return;
+    if ((!until || *until < run.head.until) && outcome.exit_status != exit_failed) {
+        outcome.text.clear();
+        outcome.exit_status = exit_failed;
+        outcome.messages.push_back(
+            cat("the logs are archived, but cannot be restored: ",
+                until ? cat("no backup in ",
+                            context.store.where(),
+                            " leads to the latest ones. Type mmm_backup on a replica; all hosts "
+                            "need the same directory or object store in /etc/mmm-ha/backup.cnf")
+                      : until.error().message));
     }
-    context.note(outcome, [&](model::BackupTimes& times) {
-        times.restorable_until = *until;
-        times.chain_checked_at = is_known ? checked : (*until == run.head.until ? now : 0);
-    });
+    if (until) {
+        context.note(outcome, [&](model::BackupTimes& times) {
+            times.restorable_until = *until;
+            times.chain_checked_at = is_known ? checked : (*until == run.head.until ? now : 0);
+        });
+    }
 }
 
 Outcome outcome_of(const BackupContext& context, const copies::ArchiveRun& run)
@@ -146,7 +160,7 @@ Outcome run_archiving(const BackupContext& context)
                    .restored = copies::last_restore(host)});
     auto outcome = run ? outcome_of(context, *run) : failed(run.error());
     if (run && run->had_part && self->promoted) {
-        note_restorable(context, *run, outcome);
+        check_restorable(context, *run, outcome);
     } else if (!run) {
         context.note(outcome, [](model::BackupTimes& times) {
             times.restorable_until = times.restorable_until.value_or(0);

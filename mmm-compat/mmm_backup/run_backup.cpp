@@ -7,6 +7,8 @@
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/look_file.h"
 #include "lib/tools/copies/archive_files.h"
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/cluster_marks.h"
@@ -79,6 +81,39 @@ std::string why_not_here(const BackupContext& context)
         writes && !choice.host.empty() ? ", or add --writer" : "");
 }
 
+/// With --if-spared every host has the same line in its crontab. Then "not here" must mean that
+/// another host does it.
+Outcome not_here(const BackupContext& context, const std::string& reason)
+{
+    if (!context.command.if_spared ||
+        !model::choose_spare_host(context.host.roles, context.host.name).host.empty()) {
+        return {.messages = {cat("nothing was backed up: ", reason)}, .exit_status = exit_not_here};
+    }
+    return failed(
+        {Errc::refused,
+         cat("no host takes a backup, because no replica is in service (see mmm_control why): ",
+             reason)});
+}
+
+/// A site whose first backup fails shall hear of it.
+Outcome with_failure_noted(const BackupContext& context, Outcome outcome)
+{
+    if (outcome.exit_status == exit_failed && !context.command.dry_run) {
+        context.note(outcome, [](model::BackupTimes& times) {
+            times.backed_up_at = times.backed_up_at.value_or(0);
+        });
+    }
+    return outcome;
+}
+
+std::string why_not_current(const BackupContext& context, model::ServerFacts facts)
+{
+    const auto settings = mysql::configured_settings(context.host.roles.definition);
+    mysql::correct_lag(settings, facts);
+    return model::why_data_is_old(
+        *context.host.roles.find_host(context.host.name), facts, settings.rules.max_backlog);
+}
+
 Outcome tell_plan(const BackupContext& context, const copies::BackupPlan& plan)
 {
     if (context.command.json) {
@@ -133,6 +168,9 @@ Result<> remove_old(const BackupContext& context, const Backup& taken)
     const auto removed = copies::for_each_step(
         old, [&](const std::string& name) { return copies::remove_backup(store, name); });
     RETURN_IF_ERROR(removed);
+    if (taken.is_apart) {
+        return {}; // the logs may be all that leads on from a good backup somewhere else
+    }
     std::erase_if(backups, [&](const Backup& backup) { return contains(old, backup.name); });
     const auto archive = copies::read_archive(store, {model::Landmarks(backups)});
     if (!archive || is_foreign(archive->index.cluster)) {
@@ -163,7 +201,7 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
     const auto places = copies::places_of(context.host.server);
     Outcome outcome;
     outcome.text = context.command.json ? cat(json_of(*backup), "\n")
-                                        : cat(places ? "OK: " : "WARNING: ",
+                                        : cat(places && !backup->is_apart ? "OK: " : "WARNING: ",
                                               context.host.name,
                                               " is backed up to ",
                                               context.store.where(backup->name),
@@ -174,13 +212,14 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
                                               " s, up to ",
                                               backup->position.to_text(),
                                               "\n");
-    if (!backup->partial.empty()) {
+    if (backup->is_apart) {
+        outcome.exit_status = exit_partial;
         outcome.messages.push_back(
-            cat("warning: this backup is partial, so it replaces no whole one, and is restored "
-                "only with --version. ",
+            cat("this backup is partial, so it replaces no whole one, and is restored only with "
+                "--version. ",
                 backup->host,
                 ": ",
-                backup->partial));
+                backup->partial.empty() ? "it is quarantined" : backup->partial));
     }
     if (!places) {
         outcome.messages.push_back(
@@ -193,7 +232,8 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
     });
     if (const auto removed = context.command.keep == 0 ? Result<>() : remove_old(context, *backup);
         !removed) {
-        outcome.messages.push_back(cat("warning: ", removed.error().message));
+        outcome.messages.push_back(cat("--keep has failed: ", removed.error().message));
+        outcome.exit_status = exit_failed;
     }
     return outcome;
 }
@@ -201,7 +241,7 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
 Outcome take(const BackupContext& context)
 {
     if (const auto reason = why_not_here(context); !reason.empty()) {
-        return {.messages = {cat("nothing was backed up: ", reason)}, .exit_status = exit_not_here};
+        return with_failure_noted(context, not_here(context, reason));
     }
     const auto& self = *context.host.roles.find_host(context.host.name);
     const auto marks = copies::marks_of_cluster(context.host);
@@ -218,18 +258,54 @@ Outcome take(const BackupContext& context)
         .checks_space = !context.command.skips_space_check,
         .tell = context.tell};
     const auto mounted = context.check_mount();
-    const auto plan =
+    auto plan =
         mounted ? copies::plan_backup(context.host.server, context.store, wish) : mounted.error();
-    if (context.command.dry_run) {
-        return plan ? tell_plan(context, *plan) : failed(plan.error());
+    if (!plan) {
+        return with_failure_noted(context, failed(plan.error()));
     }
-    auto outcome = plan ? take_planned(context, wish, *plan) : failed(plan.error());
-    if (outcome.exit_status == exit_failed) { // a site whose first backup fails shall hear of it
-        context.note(outcome, [](model::BackupTimes& times) {
-            times.backed_up_at = times.backed_up_at.value_or(0);
-        });
+    if (plan->partial.empty()) {
+        plan->partial = why_not_current(context, plan->facts);
     }
-    return outcome;
+    return context.command.dry_run
+               ? tell_plan(context, *plan)
+               : with_failure_noted(context, take_planned(context, wish, *plan));
+}
+
+/// The backups and logs in the store, as far as that can be seen without reading their data.
+struct StoreContents {
+    std::vector<Backup> backups;
+    std::vector<model::RestorableSpan> spans;
+    std::vector<std::string> damage;
+};
+
+Result<StoreContents> read_contents(const copies::Store& store)
+{
+    auto found = copies::list_backups(store);
+    RETURN_IF_ERROR(found);
+    StoreContents contents{.backups = std::move(found->backups), .spans = {}, .damage = {}};
+    for (const auto& [name, damage] : found->damaged) {
+        contents.damage.push_back(damage);
+    }
+    std::vector<Backup> whole;
+    for (const auto& backup : contents.backups) {
+        const auto there =
+            copies::check_stored(store, {.name = backup.data.name, .bytes = backup.data.bytes});
+        there ? whole.push_back(backup) : contents.damage.push_back(there.error().message);
+    }
+    const auto archive = copies::read_archive(
+        store, {.landmarks = model::Landmarks(whole), .looks_for_files = true});
+    if (!archive) {
+        contents.damage.push_back(archive.error().message);
+        return contents;
+    }
+    for (const auto& file : archive->missing_files) {
+        contents.damage.push_back(cat(store.where(file), " is gone or damaged"));
+    }
+    if (!archive->damage.empty()) {
+        contents.damage.push_back(archive->damage);
+    }
+    contents.spans = model::restorable_spans(whole, archive->index, archive->missing);
+    return contents;
 }
 
 Outcome verify(const BackupContext& context)
@@ -264,20 +340,31 @@ Outcome verify(const BackupContext& context)
             proof ? Error{Errc::tool_failed, cat(name, " is damaged: ", join(proof->faults, "; "))}
                   : Error(proof.error()).during(cat(name, " was not restored")));
     }
-    Outcome outcome;
+    const auto contents = read_contents(context.store);
+    Outcome outcome{
+        .messages = contents ? contents->damage : std::vector{contents.error().message}};
+    if (!outcome.messages.empty()) {
+        outcome.messages.emplace_back(
+            "the store has this damage, so some restores would fail; repair or remove what is "
+            "damaged");
+        outcome.exit_status = exit_failed;
+    } else if (restoration->backup().is_apart) {
+        outcome.messages.push_back(cat(name, " is partial, and may lack data"));
+        outcome.exit_status = exit_partial;
+    }
+    const bool is_good = outcome.exit_status == command::exit_done;
     outcome.text = context.command.json
-                       ? Json::object({{"name", name}, {"tables", proof->tables}}).line()
-                       : cat("OK: ",
+                       ? Json::object({{"name", name}, {"tables", proof->tables}, {"good", is_good}})
+                             .line()
+                       : cat(is_good ? "OK: " : "WARNING: ",
                              name,
-                             " is good: a test server starts on it",
+                             is_good ? " is good" : " can be restored",
+                             ": a test server starts on it",
                              restoration->logs_text().empty() ? "" : " with the later logs applied",
                              ", and reads all rows of its ",
                              proof->tables,
                              " tables\n");
-    for (const auto& warning : restoration->warnings()) {
-        outcome.messages.push_back(cat("warning: ", warning));
-    }
-    if (restoration->backup().partial.empty()) {
+    if (is_good) {
         context.note(outcome, [](model::BackupTimes& times) { times.verified_at = wall_clock(); });
     }
     return outcome;
@@ -295,38 +382,17 @@ std::string line_of(const model::RestorableSpan& span, bool json)
 
 Outcome list(const BackupContext& context)
 {
-    auto found = copies::list_backups(context.store);
-    if (!found) {
-        return failed(found.error());
+    const auto contents = read_contents(context.store);
+    if (!contents) {
+        return failed(contents.error());
     }
-    Outcome outcome;
-    const auto warn = [&](const std::string& what) {
-        outcome.messages.push_back(cat("warning: ", what));
-    };
-    for (const auto& [name, damage] : found->damaged) {
-        warn(damage);
-    }
-    std::vector<Backup> whole;
-    for (const auto& backup : found->backups) {
+    Outcome outcome{
+        .messages = contents->damage,
+        .exit_status = contents->damage.empty() ? command::exit_done : exit_failed};
+    for (const auto& backup : contents->backups) {
         outcome.text += cat(context.command.json ? json_of(backup) : line_of(backup), "\n");
-        const auto there = copies::check_stored(
-            context.store, {.name = backup.data.name, .bytes = backup.data.bytes});
-        there ? whole.push_back(backup) : warn(there.error().message);
     }
-    const auto archive = copies::read_archive(
-        context.store, {.landmarks = model::Landmarks(whole), .looks_for_files = true});
-    if (!archive) {
-        outcome.messages.push_back(archive.error().message);
-        outcome.exit_status = exit_failed;
-        return outcome;
-    }
-    for (const auto& file : archive->missing_files) {
-        warn(cat(context.store.where(file), " is gone or damaged"));
-    }
-    if (!archive->damage.empty()) {
-        warn(archive->damage);
-    }
-    for (const auto& span : model::restorable_spans(whole, archive->index, archive->missing)) {
+    for (const auto& span : contents->spans) {
         outcome.text += cat(line_of(span, context.command.json), "\n");
     }
     return outcome;

@@ -18,6 +18,7 @@ using command::failed;
 using command::Outcome;
 
 constexpr int exit_not_here = 3; ///< another host can be spared more easily, or this is the writer
+constexpr int exit_partial = 4;  ///< the backup can be restored, but may lack data
 
 Outcome
 run_backup(const BackupCommand& command, const copies::Tell& tell, const copies::Stopped& stopped);

@@ -97,6 +97,22 @@ std::string why_data_is_partial(const Host& host)
     return std::string(host.has_inherited_data() ? inherited_data_words : "");
 }
 
+std::string why_data_is_old(const Host& host, const ServerFacts& facts, std::int64_t max_backlog)
+{
+    if (!facts.read_only) {
+        return {};
+    }
+    if (!facts.link || !facts.link->running()) {
+        return "its replication is not running";
+    }
+    const auto backlog = host.reported.find("rep_backlog");
+    const bool is_behind = host.state == HostState::replication_delay ||
+                           (backlog != host.reported.end() && !backlog->second.ok) ||
+                           facts.link->lag_seconds.value_or(0) > max_backlog;
+    return is_behind ? cat("it is more than ", max_backlog, " s behind its source (max_backlog)")
+                     : "";
+}
+
 Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::string_view name)
 {
     if (backups.empty()) {

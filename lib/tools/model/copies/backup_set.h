@@ -7,6 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/gtid/transactions.h"
+#include "lib/model/server/server_facts.h"
 #include "lib/tools/model/copies/copy_position.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/stored_file.h"
@@ -65,6 +66,10 @@ std::int64_t next_sequence(const std::vector<Backup>& backups, std::int64_t now)
 /// Why a host's data may not be the writer's even when it has caught up; empty if nothing suggests
 /// that. Such a host is no source of a clone, and its backups are partial.
 std::string why_data_is_partial(const Host& host);
+
+/// Why a replica's data is not current; empty if it is, and for the writer. `facts` are those of
+/// its server now, which the cluster's checks follow by some seconds. Its backups are partial too.
+std::string why_data_is_old(const Host& host, const ServerFacts& facts, std::int64_t max_backlog);
 
 /// The backup with all that it builds on, the full one first. `name` empty: the last one. Errors:
 /// bad_parameter for an unknown name, conflict when one of them is missing.
