@@ -130,8 +130,8 @@ Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const L
         cat(notes,
             "OK: Written ",
             path,
-            ". It contains no passwords. It does contain names, addresses, and any data quoted in "
-            "the logs.")};
+            ". It contains no passwords and no values of rows. It does contain names and "
+            "addresses.")};
 }
 
 } // namespace mmm::control

@@ -11,6 +11,7 @@
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
 #include "lib/model/server/error_log.h"
+#include "lib/model/server/server_text.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
@@ -310,7 +311,7 @@ private:
         }
     }
 
-    void add_log(const std::string& name, const std::string& path)
+    [[nodiscard]] Result<std::string> last_hours_in(const std::string& path) const
     {
         const std::time_t now = wall_clock();
         std::tm local{};
@@ -318,26 +319,31 @@ private:
         const model::LogSpan span{now, std::int64_t{line_.command->hours} * 3600, local.tm_gmtoff};
         const auto text = end_of_file(path);
         const auto rotated = end_of_file(cat(path, ".1")).value_or("");
-        add(name,
-            text ? Result<std::string>(
-                       cat(model::last_hours_of(rotated, span), model::last_hours_of(*text, span)))
-                 : text);
+        RETURN_IF_ERROR(text);
+        return cat(model::last_hours_of(rotated, span), model::last_hours_of(*text, span));
+    }
+
+    void add_server_log(const std::string& name, const std::string& path)
+    {
+        const auto text = last_hours_in(path);
+        add(name, text ? Result<std::string>(model::log_without_values(*text)) : text);
     }
 
     void add_logs()
     {
-        add_log("log-pacemaker.txt", "/var/log/pacemaker/pacemaker.log");
-        add_log("log-corosync.txt", "/var/log/corosync/corosync.log");
+        add("log-pacemaker.txt", last_hours_in("/var/log/pacemaker/pacemaker.log"));
+        add("log-corosync.txt", last_hours_in("/var/log/corosync/corosync.log"));
         for (const auto& path : files_in("/var/log/mmm-ha")) {
             if (path.extension() == ".log") {
-                add_log(cat("log-mmm-ha-", path.stem().string(), ".txt"), path);
+                add_server_log(cat("log-mmm-ha-", path.stem().string(), ".txt"), path);
             }
         }
         if (!error_logs_.empty()) {
             const auto there = std::ranges::find_if(error_logs_, [](const std::string& path) {
                 return ::access(path.c_str(), F_OK) == 0;
             });
-            add_log("log-server.txt", there == error_logs_.end() ? error_logs_.front() : *there);
+            add_server_log(
+                "log-server.txt", there == error_logs_.end() ? error_logs_.front() : *there);
         }
         const std::vector<std::string> journal{
             "journalctl",
@@ -348,7 +354,8 @@ private:
         const auto journal_of = [&](const std::vector<std::string>& filter) {
             auto argv = journal;
             argv.insert(argv.end(), filter.begin(), filter.end());
-            return output_of(std::move(argv));
+            const auto text = output_of(std::move(argv));
+            return text ? Result<std::string>(model::journal_without_server(*text)) : text;
         };
         add("journal-cluster.txt",
             journal_of({"--unit=pacemaker", "--unit=corosync*", "--unit=sbd", "--unit=mmm-*"}));

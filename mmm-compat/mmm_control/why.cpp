@@ -8,8 +8,6 @@
 #include "lib/tools/model/control/wrapped_text.h"
 #include "mmm-compat/mmm_control/status.h"
 
-#include <utility>
-
 #include <algorithm>
 
 namespace mmm::control {

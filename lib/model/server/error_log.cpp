@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_text.h"
 
 #include <algorithm>
 #include <array>
@@ -106,7 +107,7 @@ std::string without_secrets(std::string_view message)
 
 std::string as_reason(std::string_view message)
 {
-    const auto told = without_secrets(without_program(message));
+    const auto told = message_without_rows(without_secrets(without_program(message)));
     std::string reason(trim(std::string_view(told).substr(0, longest_reason), " .;\t\r"));
     // The reason goes into the cluster's XML, where a broken character makes an update fail.
     std::ranges::replace_if(

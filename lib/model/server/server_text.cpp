@@ -34,25 +34,12 @@ bool is_word_at(std::string_view text, std::size_t at)
 /// Behind these words a message quotes a name, not a value.
 bool announces_name(std::string_view before)
 {
-    constexpr std::array<std::string_view, 18> words{
-        "transaction ",
-        "table ",
-        "column ",
-        "database ",
-        "database: ",
-        "user ",
-        "failed for ",
-        "'@",
-        "channel ",
-        "from type ",
-        "to type ",
-        "record in ",
-        "key name ",
-        "key ",
-        "column name ",
-        "variable ",
-        "file ",
-        "plugin "};
+    constexpr auto words = std::to_array<std::string_view>(
+        {"transaction ", "table ",  "column ",      "database ",     "database: ", "user ",
+         "failed for ",  "'@",      "channel ",     "from type ",    "to type ",   "record in ",
+         "key name ",    "key ",    "column name ", "variable ",     "file ",      "plugin ",
+         "db: ",         "user: ",  "host: ",       "socket: ",      "version: ",  "to master ",
+         "to source ",   "in log ", "relay log ",   "gtid position "});
     const auto end =
         to_lower(before.substr(before.size() - std::min<std::size_t>(before.size(), 16)));
     return std::ranges::any_of(words, [&](auto word) { return end.ends_with(word); });
@@ -107,7 +94,99 @@ std::string binlog_position_in(std::string_view message)
     return split(position).size() == 3 ? cat(" (", position, ")") : std::string();
 }
 
+/// Where a message of the log begins to show a row, a statement, or text that a trigger or event
+/// has chosen; its length if it shows none.
+std::size_t length_without_rows(std::string_view message)
+{
+    constexpr auto announcements = std::to_array<std::string_view>(
+        {"entry '",
+         "Query:",
+         "Query (",
+         "query:",
+         "Statement:",
+         "statement:",
+         "Error '",
+         " near '",
+         " for value ",
+         "value: '",
+         "value '",
+         "TUPLE",
+         "RECORD",
+         " tuple ",
+         " hex ",
+         "Slave: ",
+         "Replica: ",
+         "Event Scheduler: ["});
+    auto length = message.size();
+    for (const auto words : announcements) {
+        if (const auto at = message.find(words); at != no_place) {
+            length = std::min(length, at + words.size());
+        }
+    }
+    return length;
+}
+
+/// " (error 1062)", by the number at the end of an error of replication; else empty.
+std::string error_number_in(std::string_view message)
+{
+    const auto at = message.rfind("code: ");
+    const auto number = at == no_place ? "" : trim(message.substr(at + 6));
+    const auto digits = number.substr(number.starts_with("MY-") ? 3 : 0);
+    const auto before = message.substr(0, at);
+    const bool is_of_server = before.ends_with(" Error_") || before.ends_with(" MariaDB error ");
+    return is_of_server && parse_number<std::uint16_t>(digits) ? cat(" (error ", number, ")") : "";
+}
+
+/// "2026-12-18  5:30:00 7 [Note] ..."
+bool has_time_and_level(std::string_view line)
+{
+    const auto rest =
+        line.substr(std::min(line.find_first_not_of("0123456789-+:.TZ "), line.size()));
+    const auto level = rest.substr(0, rest.find(' '));
+    return is_digit_at(line, 0) &&
+           (level == "[Note]" || level == "[Warning]" || level == "[ERROR]" || level == "[System]");
+}
+
+bool tells_of_start_or_crash(std::string_view line)
+{
+    const auto first_word = line.substr(0, line.find(' '));
+    const auto frame = line.rfind("[0x");
+    return first_word.ends_with("mysqld:") || first_word.ends_with("mariadbd:") ||
+           line.starts_with("Version: '") || line.starts_with("Server version: ") ||
+           line.starts_with("InnoDB: Failing assertion: ") ||
+           (is_digit_at(line, 0) && (line.find(" - mysqld got signal ") != no_place ||
+                                     line.find(" InnoDB: Assertion failure ") != no_place)) ||
+           (frame != no_place &&
+            line.find_first_not_of("0123456789abcdef", frame + 3) + 1 == line.size() &&
+            line.ends_with(']'));
+}
+
 } // namespace
+
+std::string message_without_rows(std::string_view message)
+{
+    const auto length = length_without_rows(message);
+    return length == message.size()
+               ? std::string(message)
+               : cat(message.substr(0, length), "[removed]", error_number_in(message));
+}
+
+std::string log_without_values(std::string_view log)
+{
+    constexpr std::string_view gap = "[lines removed]\n";
+    std::string kept;
+    for (const auto& line : split(log, "\n")) {
+        if (!has_time_and_level(line) && !tells_of_start_or_crash(line)) {
+            kept += kept.ends_with(gap) ? "" : gap;
+            continue;
+        }
+        const auto length = std::min(length_without_rows(line), length_without_values(line));
+        kept += length == line.size()
+                    ? cat(line, "\n")
+                    : cat(line.substr(0, length), "[removed]", error_number_in(line), "\n");
+    }
+    return kept;
+}
 
 std::string statement_without_values(std::string_view statement)
 {

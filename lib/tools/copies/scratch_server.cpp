@@ -7,6 +7,7 @@
 #include "lib/base/guarded_path.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_text.h"
 #include "lib/model/server/server_version.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/file_moves.h"
@@ -292,10 +293,12 @@ std::string ScratchServer::errors() const
     const auto lines = split(read_guarded(cat(folder_, "/error.log")), "\n");
     for (const auto& line : lines) {
         if (const auto found = line.find(mark); found != std::string::npos) {
-            errors += cat(errors.empty() ? "" : "; ", trim(line.substr(found + mark.size())));
+            errors +=
+                cat(errors.empty() ? "" : "; ",
+                    model::message_without_rows(trim(line.substr(found + mark.size()))));
         }
     }
-    return errors.empty() && !lines.empty() ? lines.back() : errors;
+    return errors.empty() && !lines.empty() ? model::message_without_rows(lines.back()) : errors;
 }
 
 std::string ScratchServer::socket() const

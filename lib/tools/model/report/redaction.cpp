@@ -176,4 +176,19 @@ std::string without_secrets(std::string_view text, const Secrets& known)
     return out;
 }
 
+std::string journal_without_server(std::string_view journal)
+{
+    std::string kept;
+    bool is_of_server = false;
+    for (const auto& line : split(journal, "\n")) {
+        if (!line.starts_with(' ')) {       // further lines of an entry are indented
+            const auto words = split(line); // time, host, program
+            is_of_server = words.size() > 2 &&
+                           (words[2].starts_with("mysqld") || words[2].starts_with("mariadbd"));
+        }
+        kept += is_of_server ? "" : cat(line, "\n");
+    }
+    return kept;
+}
+
 } // namespace mmm::model
