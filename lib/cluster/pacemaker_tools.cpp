@@ -263,4 +263,20 @@ Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) c
     return !found->empty();
 }
 
+Result<bool> PacemakerTools::fences_by_silence(Deadline deadline) const
+{
+    const auto found = query(
+        Call{
+            .tool = "cibadmin",
+            .options =
+                {"--query",
+                 "--no-children",
+                 "--xpath=/cib/configuration/resources//*[@type='fence_mmm']"
+                 "[not(instance_attributes/nvpair[@name='verify'][contains(@value,'status')])]"},
+            .purpose = "look for fencing devices of type fence_mmm"},
+        deadline);
+    RETURN_IF_ERROR(found);
+    return !found->empty();
+}
+
 } // namespace mmm::cluster

@@ -166,6 +166,9 @@ public:
     /// True if the node was fenced or shut down cleanly, and has not rejoined since.
     [[nodiscard]] Result<bool> is_down(std::string_view node, Deadline deadline) const;
 
+    /// True if a device of type fence_mmm asks no status program, and so takes silence for "off".
+    [[nodiscard]] Result<bool> fences_by_silence(Deadline deadline) const;
+
     /// Adds a constraint that prefers the node. Pacemaker refuses when the resource is there
     /// already.
     [[nodiscard]] Result<> move_resource(const Location& location, Deadline deadline) const;

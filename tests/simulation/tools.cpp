@@ -238,6 +238,10 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
         options.value("xpath") == "/cib/configuration/nodes/node") {
         return list_configured_nodes();
     }
+    if (program.ends_with("/cibadmin") &&
+        options.value("xpath").value_or("").find("'fence_mmm'") != std::string::npos) {
+        return answer("");
+    }
     if (program.ends_with("/cibadmin") && options.has("--modify")) {
         return modify_cib(options.value("xml-text").value());
     }

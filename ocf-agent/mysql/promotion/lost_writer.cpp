@@ -48,8 +48,9 @@ Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Sett
 }
 
 /// From 3.0.2 on Pacemaker goes by fencing-enabled, before that by stonith-enabled. Where one of
-/// them says no, nobody may have fenced.
-Result<bool> is_fencing(const ocf::Call& call)
+/// them says no, nobody may have fenced. A host that is only cut off is as silent as one that is
+/// off.
+Result<bool> is_fencing_certain(const ocf::Call& call)
 {
     for (const auto* option : {"stonith-enabled", "fencing-enabled"}) {
         auto enabled = insist(call.deadline, [&] {
@@ -60,7 +61,10 @@ Result<bool> is_fencing(const ocf::Call& call)
             return false;
         }
     }
-    return true;
+    const auto by_silence = insist(
+        call.deadline, [&] { return cluster::PacemakerTools().fences_by_silence(call.deadline); });
+    RETURN_IF_ERROR(by_silence);
+    return !*by_silence;
 }
 
 /// Nothing when it does not answer.
@@ -86,11 +90,12 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
 {
     const auto wait = model::time_to_outlast(settings.lease);
     log::warning(
-        cat("nobody has fenced ",
+        cat("nobody has confirmed that ",
             writer,
-            ", which may still be writable: waiting until it has made itself read-only, at most ",
+            " is off, so it may still be writable: waiting until it has made itself read-only, at "
+            "most ",
             wait.count() / 1000,
-            " s; configure fencing"));
+            " s; configure fencing, or give fence_mmm a status_program and verify=status"));
     const auto until = Deadline::after(wait);
     for (;;) {
         const auto open = is_open(call, settings, writer);
@@ -124,7 +129,7 @@ outlast_lost_writer(const ocf::Call& call, const Settings& settings)
     if (settings.lease.count() == 0 || !call.environment.promotable || all_in_hand) {
         return std::optional<std::string>();
     }
-    if (auto fencing = is_fencing(call); !fencing || *fencing) {
+    if (auto fencing = is_fencing_certain(call); !fencing || *fencing) {
         RETURN_IF_ERROR(fencing);
         return std::optional<std::string>();
     }

@@ -13,9 +13,9 @@
 namespace mmm::mysql {
 
 /// Waits until that writer's lease must have expired, or the writer reports that it is read-only.
-/// Returns at once if the cluster uses fencing, or knows what became of the writer. Returns the
-/// writer's name if it answers, so that it can be asked for its transactions. Errors: timeout;
-/// refused if it stays writable.
+/// Returns at once if fencing confirms that a host is off, or the cluster knows what became of the
+/// writer. Returns the writer's name if it answers, so that it can be asked for its transactions.
+/// Errors: timeout; refused if it stays writable.
 Result<std::optional<std::string>>
 outlast_lost_writer(const ocf::Call& call, const Settings& settings);
 

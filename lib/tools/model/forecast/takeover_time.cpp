@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // About how long a takeover leaves clients without writes.
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/forecast/loss_case.h"
+
+#include <algorithm>
 
 namespace mmm::model {
 
@@ -26,6 +29,12 @@ void add_time(TimeAway& away, std::chrono::milliseconds time, std::string_view w
 std::chrono::seconds interval_among(const NameValues& values, std::string_view name)
 {
     return std::chrono::seconds(parse_interval(value_of(values, name)).value_or(0));
+}
+
+bool takes_silence_for_off(const ResourceDefinition& device)
+{
+    return device.agent == "stonith:fence_mmm" &&
+           !contains(split(value_of(device.parameters, "verify"), ", \t"), "status");
 }
 
 void add_fencing_time(const LossCase& at, TimeAway& away)
@@ -106,7 +115,11 @@ TimeAway foresee_takeover_time(const LossCase& at)
     }
     if (at.now.cluster.status.stonith_enabled) {
         add_fencing_time(at, away);
-    } else if (at.is_lost(at.forecast.writer_before)) {
+    }
+    const bool is_fencing_certain =
+        at.now.cluster.status.stonith_enabled &&
+        std::ranges::none_of(at.now.cluster.configuration.resources, takes_silence_for_off);
+    if (!is_fencing_certain && at.is_lost(at.forecast.writer_before)) {
         add_time(away, time_to_outlast(times.lease), "until the lost writer's lease has expired");
     }
     add_backlog_time(at, away);
