@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/joining.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/corosync_file.h"
@@ -166,7 +167,7 @@ private:
                 name,
                 " (",
                 host.address,
-                "): joins; its data is replaced by a copy of another host's"));
+                "): joins, with a copy of another host's data; tables of its own are set aside"));
         if (contains(split(parameter("masters"), ", "), name) !=
             (config_.host(name)->text("mode") == "master")) {
             tell_of_masters();
@@ -183,10 +184,8 @@ private:
         if (node(name) == nullptr || is_kept_off(name)) {
             join_in_standby(host);
         }
-        // mmm_clone ends the standby. A host that serves has got its data, and keeps it.
-        const auto* joined = node(name);
-        if (joined == nullptr || is_kept_off(name) || joined->standby ||
-            !runs_database(name, false)) {
+        // mmm_clone ends the standby. An earlier version may have let the host become the writer.
+        if (!runs_database(name, true)) {
             change_.after.push_back(
                 {cat("copy the data to ", name),
                  {{"mmm_clone", "--database", database_.id, name}},
@@ -242,7 +241,7 @@ private:
              "--name",
              model::attribute_name("mmm-joining"),
              "--update",
-             "1"});
+             std::string(model::awaits_data)});
         before(
             cat("allow the database to run on ", name),
             {"cibadmin", "--delete", "--scope", "constraints", "--xml-pipe"},

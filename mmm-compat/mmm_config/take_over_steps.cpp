@@ -9,6 +9,7 @@
 #include "lib/cluster/cib_description.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/configuration/configuration_in_effect.h"
+#include "lib/model/host/joining.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/tools/adapters/cib_tools.h"
@@ -199,19 +200,29 @@ private:
                 model::attribute_name("compared", database_.id),
                 host.name == primary_ || is_empty ? "" : inherited.to_text()));
             RETURN_IF_ERROR(set_attribute(
-                host.name, model::attribute_name("mmm-joining"), is_empty ? "1" : ""));
+                host.name,
+                model::attribute_name("mmm-joining"),
+                std::string(is_empty ? model::awaits_data : "")));
             RETURN_IF_ERROR(is_empty ? set_attribute(host.name, "standby", "on") : Result<>());
         }
         return {};
     }
 
+    /// Without the hosts that wait for their data, whose servers cannot run.
     Result<model::MmmView> read_roles()
     {
         const auto cib = cluster_.read_cib();
         const auto configuration = cib ? cluster::parse_cib(*cib) : cib.error();
         const auto status = configuration ? cluster_.read_status() : configuration.error();
         RETURN_IF_ERROR(status);
-        return model::view_roles({*status, *configuration}, database_.id);
+        auto roles = model::view_roles({*status, *configuration}, database_.id);
+        if (roles) {
+            std::erase_if(roles->hosts, [&](const model::Host& host) {
+                return !configuration->permanent(host.name, model::attribute_name("mmm-joining"))
+                            .empty();
+            });
+        }
+        return roles;
     }
 
     Result<std::vector<std::string>> read_doubted_hosts()

@@ -63,6 +63,15 @@ Reply set_host_state(const CommandLine& line, const CommandContext& context, con
         return blind_reply(look.error());
     }
     const auto& host = line.command->arguments.at(0);
+    const auto* target = look->roles.find_host(host);
+    if (line.command->verb == Verb::set_online && target != nullptr && !target->running &&
+        !look->cluster.configuration.permanent(host, model::attribute_name("mmm-joining"))
+             .empty()) {
+        return Reply{
+            cat("ERROR: Host '",
+                host,
+                "' has not got the cluster's data yet. Copy it with 'mmm_config apply'.")};
+    }
     auto decision = line.command->verb == Verb::set_online
                         ? model::plan_online(look->cluster.status, look->roles, host)
                         : model::plan_offline(look->cluster.status, look->roles, host);

@@ -105,9 +105,10 @@ std::string details_text(const CommandDetails& details, bool is_of_mmm)
     }
     return cat(
         text,
-        is_of_mmm ? "\nIn a script put --strict before the command: an error then gives an exit "
-                    "status other than 0.\n"
-                  : "\nThe exit status is 0 only if the command has succeeded and found no fault.\n",
+        is_of_mmm
+            ? "\nIn a script put --strict before the command: an error then gives an exit "
+              "status other than 0.\n"
+            : "\nThe exit status is 0 only if the command has succeeded and found no fault.\n",
         "For more, see man 8 mmm_control.\n");
 }
 

@@ -18,7 +18,7 @@ mmm_agent(mysql
         following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
         writer/default_durability.cpp writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
         promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
-        promotion/unopened.cpp steps/client_drain.cpp
+        promotion/unopened.cpp steps/client_drain.cpp host/awaited_data.cpp
     LIBRARIES mmm_node)
 file(RELATIVE_PATH MMM_MOND_FROM_AGENT ${MMM_OCF_AGENT_DIR} ${MMM_LIBEXEC_DIR}/mmm_mond)
 target_compile_definitions(ocf_mysql_actions PRIVATE MMM_MOND_FROM_AGENT="${MMM_MOND_FROM_AGENT}"

@@ -5,6 +5,7 @@
 #include "lib/base/wait.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -67,6 +68,9 @@ ocf::Outcome monitor(const ocf::Call& call)
     }
     if (!probe) {
         start_mond(call, false);
+    } else if (const auto filled = check_found_server_has_data(call); !filled) {
+        // Pacemaker stops a server after this code, but not after one that blames the host.
+        return Outcome::failure(ExitCode::generic, filled.error().message);
     }
     // Other actions wait for this one. When the daemon has told the cluster, this knows enough.
     const HangWatch watch(call.environment.resource, *pid, [] {

@@ -8,6 +8,7 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
+#include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
@@ -241,7 +242,9 @@ ocf::Outcome start(const ocf::Call& call)
     if (auto gone = outlast_shutdown(call, need); !gone) {
         return start_failed(std::move(gone).error());
     }
-    if (auto usable = check_settings(call, settings); !usable) {
+    auto usable = check_settings(call, settings);
+    usable = usable ? check_has_data(call) : std::move(usable);
+    if (!usable) {
         pace_starts(call, settings, StartResult::failed);
         return Outcome::failure(usable.error());
     }

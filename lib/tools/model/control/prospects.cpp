@@ -7,6 +7,7 @@
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/host/host_state.h"
 #include "lib/model/server/version_rule.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <array>
@@ -115,6 +116,10 @@ private:
         if (host_.order.kind == AdminOrder::Kind::offline) {
             return impossible(
                 "was set offline by an operator", cat("mmm_control set_online ", host_.name));
+        }
+        if (!host_.running &&
+            !view_.configuration.permanent(host_.name, attribute_name("mmm-joining")).empty()) {
+            return impossible("has not got the cluster's data yet", "mmm_config apply");
         }
         const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->standby) {

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mysql/host/awaited_data.h"
+
+#include "lib/base/text.h"
+#include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/joining.h"
+#include "lib/model/stored/stored_state.h"
+#include "ocf-agent/mysql/server/budgets.h"
+#include "ocf-agent/mysql/server/insist.h"
+
+namespace mmm::mysql {
+
+namespace {
+
+Result<std::string> attribute_of_this_node(const ocf::Call& call, std::string_view name)
+{
+    return cluster::PacemakerTools().read_permanent_attribute(
+        name, call.environment.node, call.deadline.within(tool_budget));
+}
+
+Error waits_for_data()
+{
+    return {
+        Errc::bad_on_this_host,
+        "this host has not got the cluster's data yet; type mmm_config apply, which copies it"};
+}
+
+} // namespace
+
+Result<> check_has_data(const ocf::Call& call)
+{
+    if (!call.environment.promotable) {
+        return {};
+    }
+    const auto joining = insist(call.deadline, [&] {
+        return attribute_of_this_node(call, model::attribute_name("mmm-joining"));
+    });
+    RETURN_IF_ERROR(joining);
+    return *joining == model::awaits_data ? waits_for_data() : Result<>();
+}
+
+Result<> check_found_server_has_data(const ocf::Call& call)
+{
+    // A failed probe stops a server, and that may be the writer's: so only on a clear answer.
+    const bool is_waiting =
+        call.environment.promotable &&
+        attribute_of_this_node(call, model::attribute_name("mmm-joining")).value_or("") ==
+            model::awaits_data;
+    const auto is_in_standby = [&] {
+        return parse_boolean(attribute_of_this_node(call, "standby").value_or("")).value_or(false);
+    };
+    return is_waiting && !is_in_standby() ? Result<>(waits_for_data()) : Result<>();
+}
+
+} // namespace mmm::mysql
