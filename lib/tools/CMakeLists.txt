@@ -65,5 +65,5 @@ mmm_library(mmm_copies
     copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
     copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp
     replace/data_replacement.cpp replace/journal.cpp replace/rebuild_look.cpp replace/server_ban.cpp replace/server_there.cpp
-    copies/disk_space.cpp copies/machine_share.cpp copies/pace.cpp copies/process_watch.cpp)
+    copies/disk_space.cpp copies/machine_share.cpp copies/pace.cpp copies/process_watch.cpp replace/foreign_data.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)

@@ -353,17 +353,17 @@ Outcome verify(const BackupContext& context)
         outcome.exit_status = exit_partial;
     }
     const bool is_good = outcome.exit_status == command::exit_done;
-    outcome.text = context.command.json
-                       ? Json::object({{"name", name}, {"tables", proof->tables}, {"good", is_good}})
-                             .line()
-                       : cat(is_good ? "OK: " : "WARNING: ",
-                             name,
-                             is_good ? " is good" : " can be restored",
-                             ": a test server starts on it",
-                             restoration->logs_text().empty() ? "" : " with the later logs applied",
-                             ", and reads all rows of its ",
-                             proof->tables,
-                             " tables\n");
+    outcome.text =
+        context.command.json
+            ? Json::object({{"name", name}, {"tables", proof->tables}, {"good", is_good}}).line()
+            : cat(is_good ? "OK: " : "WARNING: ",
+                  name,
+                  is_good ? " is good" : " can be restored",
+                  ": a test server starts on it",
+                  restoration->logs_text().empty() ? "" : " with the later logs applied",
+                  ", and reads all rows of its ",
+                  proof->tables,
+                  " tables\n");
     if (is_good) {
         context.note(outcome, [](model::BackupTimes& times) { times.verified_at = wall_clock(); });
     }

@@ -276,6 +276,7 @@ private:
         if (command_.dry_run) {
             return false;
         }
+        wish_.keeps_old = wish_.keeps_old || plan.has_foreign_data;
         model::NameValues own{
             {"work", "copy"},
             {"from", plan.from},

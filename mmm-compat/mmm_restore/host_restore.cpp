@@ -126,6 +126,16 @@ replace::DataReplacement replacement_of(const RestoreContext& context, bool& is_
                                                  : replace::NewData::follows_writer});
 }
 
+Result<> keep_foreign_data(const RestoreContext& context, const DataPlaces& places)
+{
+    context.tell(
+        cat("this cluster may not have made the old data, so that stays in ",
+            copies::place_of_kept_data(places),
+            " until you type mmm_restore --remove-old"));
+    return replace::keep_and_report_old_data(
+        context.host.roles.database, context.host.name, places);
+}
+
 /// The server is stopped for the exchange only, unless --discard removes the old data first.
 Result<RestoredData> replace_data(
     const RestoreContext& context,
@@ -153,6 +163,9 @@ Result<RestoredData> replace_data(
         RETURN_IF_ERROR(ban_of(host).stop_server(host.server, {}));
     }
     RETURN_IF_ERROR(replacement.install([&] { return copies::exchange_data(places); }));
+    if (replacement.keeps_old_data()) {
+        RETURN_IF_ERROR(keep_foreign_data(context, places));
+    }
     if (context.writer() == nullptr) {
         RETURN_IF_ERROR(copies::note_restore(
             host, {wall_clock(), data->position.transactions, data->last_piece}));
@@ -174,6 +187,11 @@ std::optional<std::string> word_of(const ThisHost& now)
                                                    : std::nullopt;
 }
 
+std::string place_of_old_data(const DataPlaces& places)
+{
+    return copies::is_there(places.outgoing) ? places.outgoing : copies::place_of_kept_data(places);
+}
+
 /// The old data goes when the host has joined the cluster with the new.
 Result<std::string> wait_until_joined(const RestoreContext& context, const DataPlaces& places)
 {
@@ -182,7 +200,7 @@ Result<std::string> wait_until_joined(const RestoreContext& context, const DataP
             "starts with that data when the database is enabled again (pcs resource enable ",
             context.host.roles.database_clone,
             "); its old data is in ",
-            places.outgoing,
+            place_of_old_data(places),
             " until you remove it (mmm_restore --remove-old)");
     }
     context.tell(cat("waiting until ", context.host.name, " is back in service"));
@@ -199,7 +217,7 @@ Result<std::string> wait_until_joined(const RestoreContext& context, const DataP
         cat(context.host.name,
             " has the restored data, but is not back in service yet (see mmm_control why); its old "
             "data is still in ",
-            places.outgoing)};
+            place_of_old_data(places))};
 }
 
 Outcome failed_on_host(const RestoreContext& context, const DataPlaces& places, const Error& error)
@@ -240,6 +258,8 @@ Outcome finish_exchange(const RestoreContext& context)
                  return copies::exchange_data(*places);
              });
          },
+         // Whose data that was is no longer known.
+         [&] { return keep_foreign_data(context, *places); },
          [&] { return ban_of(host).let_server_start(Deadline::after(cluster_limit)); }});
     if (!finished) {
         return failed(finished.error());

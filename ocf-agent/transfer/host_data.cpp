@@ -16,6 +16,7 @@
 #include "lib/tools/copies/disk_space.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/model/copies/copy_way.h"
+#include "lib/tools/replace/foreign_data.h"
 
 #include <algorithm>
 #include <chrono>
@@ -133,6 +134,9 @@ model::TransferLook look_at_host(const Order& order)
         look_at_source(order, look);
     } else {
         look_at_kept_copy(order, look);
+        const auto server = local_server(order);
+        look.has_foreign_data =
+            !server || replace::has_foreign_data(order.database.resource, order.self, *server);
     }
     return look;
 }

@@ -4,11 +4,8 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
-#include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
-#include "lib/cluster/pacemaker_tools.h"
 #include "lib/config/history_file.h"
-#include "lib/model/stored/stored_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/node/note_store.h"
 #include "lib/tools/copies/cluster_marks.h"
@@ -171,15 +168,7 @@ bool Replacement::keeps_old_data() const
 
 Result<> Replacement::keep_old_data() const
 {
-    RETURN_IF_ERROR(copies::keep_old_data(places_));
-    if (const auto bytes = copies::bytes_of_kept_data(places_); bytes > 0) {
-        log::failure(cluster::PacemakerTools().set_permanent_attribute(
-            model::attribute_name("old-data", order_.database.resource),
-            encode_field(cat(model::size_text(bytes), " in ", copies::place_of_kept_data(places_))),
-            order_.to,
-            Deadline::after(cluster_budget)));
-    }
-    return {};
+    return replace::keep_and_report_old_data(order_.database.resource, order_.to, places_);
 }
 
 void Replacement::remove_old_data() const

@@ -3,6 +3,7 @@
 #include "lib/tools/replace/data_replacement.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/encoded_field.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
@@ -10,11 +11,27 @@
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
 #include "lib/tools/copies/server_files.h"
+#include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/replace/foreign_data.h"
 
 #include <filesystem>
 #include <utility>
 
 namespace mmm::replace {
+
+Result<> keep_and_report_old_data(
+    const std::string& database, const std::string& host, const copies::DataPlaces& places)
+{
+    RETURN_IF_ERROR(copies::keep_old_data(places));
+    if (const auto bytes = copies::bytes_of_kept_data(places); bytes > 0) {
+        log::failure(cluster::PacemakerTools().set_permanent_attribute(
+            model::attribute_name("old-data", database),
+            encode_field(cat(model::size_text(bytes), " in ", copies::place_of_kept_data(places))),
+            host,
+            Deadline::after(std::chrono::seconds(30))));
+    }
+    return {};
+}
 
 DataReplacement::DataReplacement(ReplacementOrder order)
     : order_(std::move(order))
@@ -31,6 +48,8 @@ Result<> DataReplacement::discard_old_data(const Action& remove)
 
 Result<> DataReplacement::install(const Action& exchange)
 {
+    keeps_old_data_ =
+        !is_given_up_ && has_foreign_data(order_.database, order_.host, order_.server);
     RETURN_IF_ERROR(give_up_old_data());
     return exchange_and_finish(exchange);
 }
@@ -87,6 +106,10 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
         log::failure(mysql::change_notes(
             database, [&](model::HostNotes& notes) { notes.attributes.erase(name); }));
     }
+    RETURN_IF_ERROR(cluster::PacemakerTools().delete_permanent_attribute(
+        model::attribute_name("mmm-joining"),
+        order_.host,
+        Deadline::after(std::chrono::seconds(30))));
     if (order_.new_data == NewData::goes_back_on_all_hosts) {
         RETURN_IF_ERROR(mysql::change_notes(database, &model::HostNotes::cluster_restored));
     }

@@ -4,18 +4,19 @@
 // cluster, and mmm_site fill.
 //
 // 1. Check that the host may lose its data.
-// 2. Keep the transactions that only this host has.
+// 2. Keep the transactions that only this host has, and see whether the cluster made its data.
 // 3. Stop the server, and wait until its process is gone.
 // 4. Check that the host has not been promoted meanwhile.
 // 5. Drop the agent's notes on the old data.
 // 6. Put the new data in place.
-// 7. End the quarantine, and forget the last comparison.
+// 7. End the quarantine and the wait for data, and forget the last comparison.
 //
 // A failure up to step 5 leaves the old data untouched. The notes go before the data, so that no
 // interruption leaves new data with old notes. The caller then lets the server start.
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/local_server.h"
 #include "lib/tools/replace/journal.h"
 
@@ -50,6 +51,10 @@ struct ReplacementOrder {
     std::string transfer = {};
 };
 
+/// Moves the old data of an exchange to where only an operator removes it, and tells the cluster.
+Result<> keep_and_report_old_data(
+    const std::string& database, const std::string& host, const copies::DataPlaces& places);
+
 class DataReplacement {
 public:
     /// Construct this before the new data is made: step 4 refuses after any promotion from now on.
@@ -65,7 +70,8 @@ public:
     /// Finishes an install() that was interrupted in step 6 or later.
     Result<> resume(const Action& exchange, bool keeps_old_data = false);
 
-    /// True if the old data has transactions that are kept nowhere else.
+    /// True if the old data has transactions that are kept nowhere else, or the cluster did not
+    /// make it.
     [[nodiscard]] bool keeps_old_data() const { return keeps_old_data_; }
 
     /// Writes a step into the journal, if the order names a transfer.

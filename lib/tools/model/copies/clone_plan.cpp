@@ -170,6 +170,7 @@ ClonePlan make_plan(
         plan.way = way_between(look, target->second);
         const auto needed = model::room_for_copy(look.data);
         plan.old_data = target->second.present;
+        plan.has_foreign_data = target->second.has_foreign_data;
         plan.free = target->second.free;
         plan.has_room = target->second.free >= needed;
         plan.has_room_alone = target->second.free + target->second.present >= needed;
@@ -194,8 +195,8 @@ std::string room_text(const ClonePlan& plan, const CloneWish& wish)
             "; its old data (",
             old,
             ") is kept until ",
-            wish.keeps_old ? "you type mmm_restore --remove-old there"
-                           : "the host replicates with the new data");
+            wish.keeps_old || plan.has_foreign_data ? "you type mmm_restore --remove-old there"
+                                                    : "the host replicates with the new data");
     }
     return cat(
         free,
@@ -343,6 +344,7 @@ std::string to_text(const ClonePlan& plan, const CloneWish& wish)
             ? "; the writer keeps running, with more load on its disk and network"
             : "",
         "\n",
+        plan.has_foreign_data ? cat(plan.to, " has tables that this cluster did not make\n") : "",
         room_text(plan, wish),
         "\n");
 }

@@ -47,6 +47,7 @@ struct ClonePlan {
     std::uint64_t seconds = 0;  ///< about how long the copy will take
     /// When the writer takes no writes, as a sentence; empty when it goes on all the time.
     std::string writes_wait = {};
+    bool has_foreign_data = false; ///< the host has tables that the cluster did not make
 };
 
 /// Why the host cannot get anybody's data as the cluster is; nothing when it can.

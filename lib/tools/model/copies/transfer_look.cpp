@@ -45,6 +45,7 @@ std::string TransferLook::to_text() const
         lags ? 1 : 0,
         ";lossless=",
         is_lossless ? 1 : 0,
+        has_foreign_data ? ";foreign=1" : "",
         kept_from.empty() ? "" : cat(";kept_from=", kept_from, ";kept_for=", kept_for));
 }
 
@@ -73,7 +74,8 @@ Result<TransferLook> TransferLook::parse(std::string_view text)
         .lags = field(fields, "lags") == "1",
         .is_lossless = field(fields, "lossless") == "1",
         .kept_from = field(fields, "kept_from"),
-        .kept_for = parse_number<std::int64_t>(field(fields, "kept_for")).value_or(0)};
+        .kept_for = parse_number<std::int64_t>(field(fields, "kept_for")).value_or(0),
+        .has_foreign_data = field(fields, "foreign") == "1"};
 }
 
 std::uint64_t room_for_copy(std::uint64_t bytes)
