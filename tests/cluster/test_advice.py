@@ -34,7 +34,7 @@ class Advice(ClusterTest):
         self.sql(writer, "CREATE USER report")
         self.wait_for("both errors", lambda: sum("1396" in each["cause"] for each in self.problems()) == 2)
         self.assertRegex(lasting_verdict(self, "slave1", "replication_stopped"), "^warning")
-        said = self.shell("slave1", "mmm_control why")
+        said = self.shell("slave1", "mmm_control why || true")
         self.say(said)
         self.assertNotRegex(said, "mmm_clone|skip|wrong")
         self.assertEqual(said.count("undo that in a session with sql_log_bin=0"), 2)
@@ -49,7 +49,7 @@ class Advice(ClusterTest):
         self.wait(f"writer={other}", 90)
         self.wait_for("the boot", lambda: self.is_alone(writer), 90)
         self.assertRegex(lasting_verdict(self, writer, "no_quorum"), "^critical: .*cannot know")
-        self.assertNotRegex(self.shell(writer, "mmm_control why"), "stonith confirm|cannot write")
+        self.assertNotRegex(self.shell(writer, "mmm_control why || true"), "stonith confirm|cannot write")
         self.lab("net", writer, "heal")
         wait_until_ok(self, "slave1", 120)
 
@@ -65,7 +65,7 @@ class Advice(ClusterTest):
         self.wait_for("the end of the monitors",
                       lambda: not re.search("mysql_monitor_[1-9]", self.shell("slave1", "cibadmin --query")))
         self.assertRegex(lasting_verdict(self, "slave1", "passive"), rf"^warning: {writer} is the writer\.")
-        self.assertNotIn("read_only", self.shell("slave1", "mmm_control why"))
+        self.assertNotIn("read_only", self.shell("slave1", "mmm_control why || true"))
         self.shell("slave1", "pcs property set maintenance-mode=false")
         wait_until_ok(self, "slave1")
 

@@ -7,6 +7,7 @@ from support.cluster import ADDRESSES, WRITER_IP, ClusterTest, LabError, lab
 
 KILL = '#!/bin/sh\necho "$1 $2" >>/var/log/kill_host\nexec /usr/sbin/fence_lab -o off -n "$1"\n'
 ON = '#!/bin/sh\nexec /usr/sbin/fence_lab -o on -n "$1"\n'
+STATUS = '#!/bin/sh\nexec /usr/sbin/fence_lab -o status -n "$1"\n'
 LIE = '#!/bin/sh\nexit 0\n'
 
 
@@ -16,14 +17,14 @@ class FenceMmm(ClusterTest):
     def setUp(self):
         super().setUp()
         for node in ADDRESSES:
-            for name, text in (("kill_host", KILL), ("on_host", ON), ("lying_host", LIE)):
+            for name, text in (("kill_host", KILL), ("on_host", ON), ("lying_host", LIE), ("host_status", STATUS)):
                 self.run_on(node, "sh", "-c", 'printf "%s" "$1" >"$2" && chmod 755 "$2"', "sh", text, f"/usr/sbin/{name}")
 
-    def use(self, program):
+    def use(self, program, *options):
         """The device of the documentation in place of the lab's."""
         self.run_on("slave1", "pcs", "stonith", "delete", "power")
         self.run_on("slave1", "pcs", "stonith", "create", "kill", "fence_mmm", f"kill_program=/usr/sbin/{program}",
-                    "on_program=/usr/sbin/on_host", "timeout=15",
+                    "on_program=/usr/sbin/on_host", "timeout=15", *options,
                     "address_map=" + ";".join(f"{name}:{address}" for name, address in ADDRESSES.items()),
                     "witness=" + ",".join(ADDRESSES.values()), f"pcmk_host_list={' '.join(ADDRESSES)}")
         self.wait("settled")
@@ -40,10 +41,27 @@ class FenceMmm(ClusterTest):
             self.say(f"host cut off, killed by fence_mmm: {run.interruption(cut):.0f} ms without writes")
             calls = "".join(self.run_on(node, "sh", "-c", "cat /var/log/kill_host || true") for node in (other, "slave1"))
             self.assertIn(f"{writer} 0", calls.splitlines())
+            self.assertIn(f"nobody has confirmed that {writer} is off", lab("logs", other))
             lab("net", writer, "heal")
             self.wait_until_whole()
         self.assert_one_writer(other)
         self.assert_nothing_lost(run)
+
+    def test_a_writer_that_is_only_cut_off_is_read_only_before_another_one_opens(self):
+        self.use("lying_host")
+        self.run_on("slave1", "pcs", "resource", "update", "mysql", "lease=25", "--wait")
+        writer, other = self.masters()
+        self.run_on(writer, "sh", "-c", "kill -STOP $(pidof pacemaker-controld)")  # it would stop the server
+        lab("net", writer, "cut")
+        self.wait_for("a new writer", lambda: self.sql(other, "SELECT @@global.read_only") == "0", 120)
+        self.assertNotEqual(self.run_on(writer, "sh", "-c", "mysql -Ne 'SELECT @@global.read_only' || true").strip(), "0")
+
+    def test_a_status_program_spares_the_wait_for_the_lease(self):
+        self.use("kill_host", "status_program=/usr/sbin/host_status", "verify=ping,status")
+        writer, other = self.masters()
+        lab("net", writer, "cut")
+        self.wait(f"writer={other}")
+        self.assertNotIn("nobody has confirmed", lab("logs", other))
 
     def test_a_program_that_lies_is_not_believed(self):
         self.use("lying_host")

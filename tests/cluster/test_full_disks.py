@@ -28,7 +28,7 @@ class OfTheData(ClusterTest):
                 if each["code"] == "disk_space" and words in f"{each['cause']} {each['next']}"}
 
     def until(self, what, holds, within=60):
-        wait_until(holds, lambda: f"{what}:\n{self.shell('slave1', 'mmm_control why')}", within, interval=1)
+        wait_until(holds, lambda: f"{what}:\n{self.shell('slave1', 'mmm_control why || true')}", within, interval=1)
 
     def log_much(self):
         writer = self.writer()
@@ -63,7 +63,7 @@ class OfTheData(ClusterTest):
             self.until("full disks", lambda: self.hosts_that_say(f"({self.logs}.NUMBER)") == set(self.nodes))
             for _ in range(LOOKS):
                 self.assertEqual(self.hosts_that_say("is full"), set(self.nodes))
-            self.say(self.shell("slave1", "mmm_control why"))
+            self.say(self.shell("slave1", "mmm_control why || true"))
 
             way_out = re.search(r"(?s)## A disk is full.*?```sh\n(.*?)```", MANUAL.read_text(encoding="utf-8"))[1]
             for node in self.nodes:

@@ -39,7 +39,7 @@ class NextSteps(ClusterTest):
         return json.loads(self.shell(REPORTS, "mmm_control status --json || true"))
 
     def until(self, what, check, within=40):
-        return wait_until(check, lambda: f"{what}:\n{self.shell(REPORTS, 'mmm_control why')}", within, interval=1)
+        return wait_until(check, lambda: f"{what}:\n{self.shell(REPORTS, 'mmm_control why || true')}", within, interval=1)
 
     def commands(self, code, beginning=""):
         return [command.strip() for each in self.status()["warnings"] if each["code"] == code
@@ -81,7 +81,7 @@ class NextSteps(ClusterTest):
     def make_cluster(self):
         calm_down(self, NODES)
         self.shell(NORTH, BY_HAND)
-        self.until("a failed start", lambda: "start failed" in self.shell(REPORTS, "mmm_control why"))
+        self.until("a failed start", lambda: "start failed" in self.shell(REPORTS, "mmm_control why || true"))
         self.type("setting_missing", self.printed("setting_missing", "crm_resource --resource shop"))
         self.until("a writer", lambda: self.status()["writer"])
         self.shell(NORTH, ADDRESSES)

@@ -178,7 +178,7 @@ class WithADelayedSlave(QuietDay):
 
     def wait_for_delay(self, state):
         self.wait_for(f"the delay in {state}", lambda: f"(MASTER_DELAY=3600), so its state is {state}"
-                      in self.shell("M1", "mmm_control why"), 90)
+                      in self.shell("M1", "mmm_control why || true"), 90)
 
     def test_wakes_nobody(self):
         with self.quietly("a disk that is well used"):

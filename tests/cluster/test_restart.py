@@ -120,6 +120,23 @@ class Restarts(ChoreTest):
             self.assertEqual([name for name, text in files.items() if secret in text], [])
 
     @in_the_long_run
+    def test_a_report_has_no_value_of_a_row(self):
+        type(self).broken = True
+        writer, value = self.writer(), "ann-at-example-org"
+        self.sql(writer, "CREATE TABLE app.people (mail VARCHAR(40) PRIMARY KEY)")
+        self.wait_for("the table", lambda: self.sql("slave1", "SHOW TABLES FROM app LIKE 'people'"))
+        insert = f"INSERT INTO app.people VALUES ('{value}')"
+        self.sql("slave1", f"SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */; {insert}")
+        self.sql(writer, insert)
+        self.wait("state=slave1:REPLICATION_FAIL")
+        self.assertIn(value, self.lab("logs", "slave1"))
+        _, files = self.unpack_report("slave1")
+        self.assertEqual([name for name, text in files.items() if value in text], [])
+        self.assertRegex("".join(text for name, text in files.items() if name.startswith(("log-server", "log-mmm-ha"))),
+                         r"on table app.people; Duplicate entry \[removed\]")
+        self.assertIn("app.people", files["why.txt"])
+
+    @in_the_long_run
     def test_an_interrupted_report_leaves_nothing_and_a_report_needs_no_cluster(self):
         self.run_on("M2", "mkdir", "/run/reports")
         with self.running("M2", "mmm_control", "report", "/run/reports/one") as command:

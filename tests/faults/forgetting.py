@@ -230,6 +230,7 @@ def configuration_management_drops_attributes(scene):
     scene.sql(writer, "CREATE TABLE app.prices (id INT PRIMARY KEY)")
     scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW TABLES FROM app LIKE 'prices'"))
     behind_the_log("INSERT INTO app.prices VALUES (1)")
+    scene.run_on(writer, "mmm_backup", "--writer", within=300)
     scene.run_on(writer, "mmm_backup", "--archive-logs")
     marks = backup_marks()
     scene.shell(writer, "mmm_control compare || true")

@@ -9,9 +9,17 @@ from mmmlab.lab import Lab
 from mmmlab.node import NODE_ENV, Node
 from support.waiting import patient
 
+JUDGING_COMMANDS = {"status", "why", "plan", "drill", "restart", "compare", "quarantine", "report", "promote"}
+
 
 class LabError(AssertionError):
     """A command of the lab did not succeed, or something did not come about: the test has failed."""
+
+
+def is_bad_news(argv, done):
+    """mmm_control has answered with a refusal or a fault. Tests read that answer; one that needs success says --strict."""
+    is_judging = "mmm_control" in argv and "--strict" not in argv and not JUDGING_COMMANDS.isdisjoint(argv)
+    return is_judging and done.returncode == 1 and done.stdout != "" and "Can't connect to monitor" not in done.stdout
 
 
 class LabQueries:
@@ -25,7 +33,7 @@ class LabQueries:
         whole = self._done(command, lambda: self._node(node).attached_argv(argv))
         done = subprocess.run(whole, capture_output=True, text=True, errors="replace", check=False, stdin=subprocess.DEVNULL,
                               timeout=patient(within), env=NODE_ENV)
-        if done.returncode != 0:
+        if done.returncode != 0 and not is_bad_news(argv, done):
             raise LabError(f"lab {command}: exit {done.returncode}: {done.stderr.strip()} {done.stdout[-2000:]}")
         return done.stdout
 

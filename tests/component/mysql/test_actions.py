@@ -8,7 +8,8 @@ import subprocess
 import unittest
 
 from support.mysql_host import (
-    DEGRADED_PROMOTED, FAILED_PROMOTED, GENERIC, NOT_RUNNING, PROMOTED, SERVER, MysqlTest, die_with_parent, wait_until)
+    ARGS, DEGRADED_PROMOTED, FAILED_PROMOTED, GENERIC, NOT_RUNNING, PROMOTED, SERVER, MysqlTest, die_with_parent,
+    wait_until)
 from support.waiting import patient
 
 
@@ -73,6 +74,16 @@ class EveryAction(OneHost):
 
 
 class AStart(OneHost):
+    def test_is_refused_while_the_host_waits_for_its_data(self):
+        self.host.run("sh", "-c", "echo awaits-data >/run/joining")
+        self.do(self.host, "start", ARGS, "has not got the cluster's data yet; type mmm_config apply")
+        self.assertEqual(self.host.servers(), [])
+        self.launch_by_hand()
+        self.probe(self.host, GENERIC, "has not got the cluster's data yet")
+        self.do(self.host, "stop")
+        self.host.run("sh", "-c", "echo 1 >/run/joining")  # version 0.6.0 could leave this on a host with data
+        self.do(self.host, "start")
+
     def test_leaves_everything_off_that_only_the_writer_has(self):
         self.host.configure(read_only=0, event_scheduler="ON", skip_slave_start=0)
         self.do(self.host, "start", additional_parameters="--read-only=0 --event-scheduler=ON --skip-slave-start=0")

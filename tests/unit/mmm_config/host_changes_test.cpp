@@ -87,13 +87,13 @@ TEST_F(AChangedDescription, ChangesNoAddressThatWouldRestartAllServers)
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("first: mmm_control restart --all")));
 }
 
-TEST_F(AChangedDescription, DoesNotFillAHostAgainThatServes)
+TEST_F(AChangedDescription, FillsAHostThatWaitsForDataUnlessItIsTheWriter)
 {
     running.configuration.node_attributes = {{"slave1", {{"mmm-joining", "1"}}}};
     EXPECT_THAT(plan().before, IsEmpty());
-    EXPECT_THAT(commands(plan().after), ElementsAre(HasSubstr("mmm-joining --delete")));
-    now.node("slave1").standby = true;
     EXPECT_THAT(commands(plan().after), Contains(HasSubstr("mmm_clone")));
+    running.configuration.node_attributes = {{"M1", {{"mmm-joining", "1"}}}};
+    EXPECT_THAT(commands(plan().after), ElementsAre(HasSubstr("mmm-joining --delete")));
 }
 
 TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)

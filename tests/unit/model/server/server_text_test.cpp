@@ -63,6 +63,50 @@ TEST(AStatement, EndsAtItsFirstLiteral)
     EXPECT_EQ(statement_without_values("ALTER TABLE app.t FORCE"), "ALTER TABLE app.t FORCE");
 }
 
+TEST(AServersLog, LosesRowsAndStatements)
+{
+    const auto kept = log_without_values(
+        "2027-01-05  6:00:00 7 [ERROR] Slave SQL: Could not execute Write_rows_v1 event on table "
+        "app.t; Duplicate entry 'S3CRET' for key 'PRIMARY', Error_code: 1062; handler error "
+        "HA_ERR_FOUND_DUPP_KEY, Gtid 0-1-9, Internal MariaDB error code: 1062\n"
+        "2027-01-05  6:00:00 7 [Warning] Slave: card S3CRET is blocked Error_code: 1644\n"
+        "2027-01-05  6:00:00 7 [ERROR] Slave SQL: Error 'card S3CRET is blocked' on query.\n"
+        "2027-01-05  6:00:01 8 [Warning] Unsafe statement written to the binary log. Statement: "
+        "UPDATE t SET card = 0xS3CRET\n"
+        "  WHERE name = S3CRET\n"
+        "2027-01-05  6:00:02 0 [ERROR] InnoDB: Record in index `k` of table `app`.`t` was not "
+        "found on update: TUPLE (info_bits=0, 2 fields): {[6]S3CRET(0x01)}\n"
+        "2027-01-05T06:00:03.000001Z 9 [Note] [MY-012469] [InnoDB] *** (1) TRANSACTION:\n"
+        "DELETE FROM t WHERE card = S3CRET\n"
+        " 0: len 6; hex 533343524554; asc S3CRET;;\n"
+        "2027-01-05T06:00:04.000001Z 9 [ERROR] [MY-010045] [Server] Event Scheduler: "
+        "[root@localhost][app.e] card S3CRET is blocked\n"
+        "2027-01-05  6:00:05 9 [Warning] A message of a later version about \"S3CRET\"\n"
+        "Query (0x7f5c08010b40): SELECT S3CRET\n");
+    EXPECT_EQ(kept.find("S3CRET"), std::string::npos) << kept;
+    EXPECT_NE(kept.find("app.t; Duplicate entry [removed] (error 1062)\n"), std::string::npos) << kept;
+}
+
+TEST(AServersLog, KeepsWhatTellsOfStartsConnectionsAndCrashes)
+{
+    const std::string log =
+        "2027-01-05  6:00:00 0 [Note] /usr/sbin/mariadbd: ready for connections.\n"
+        "Version: '10.11.6-MariaDB-log'  socket: '/run/mysqld/mysqld.sock'  port: 3306  Debian 12\n"
+        "2027-01-05  6:00:01 5 [Warning] Aborted connection 5 to db: 'app' user: 'shop' host: "
+        "'192.0.2.7' (Got an error reading communication packets)\n"
+        "270105  6:00:02 [ERROR] mysqld got signal 11 ;\n"
+        "/usr/sbin/mariadbd(handle_fatal_signal+0x409)[0x55d0c7a1b2c9]\n";
+    EXPECT_EQ(log_without_values(log), log);
+}
+
+TEST(AMessageOfTheLog, KeepsPathsButNoRow)
+{
+    EXPECT_EQ(message_without_rows("Can't open './ibdata1'"), "Can't open './ibdata1'");
+    EXPECT_EQ(
+        message_without_rows("1062  Duplicate entry 'ann' for key 'name'"),
+        "1062  Duplicate entry '[removed]");
+}
+
 TEST(AValue, CannotImitateItsEnd)
 {
     const std::vector<std::string> parts{

@@ -148,6 +148,28 @@ TEST(AnIncrementalBackup, BuildsOnTheLastOneOfTheSameHostAndServer)
     EXPECT_EQ(base_for({backup("2", "1")}, "slave1", "10.11.6-MariaDB"), nullptr);
 }
 
+TEST(AReplicasData, IsOldIfItsReplicationHasStoppedOrIsFarBehind)
+{
+    Host replica;
+    replica.state = HostState::online;
+    ServerFacts facts;
+    facts.read_only = false;
+    EXPECT_EQ(why_data_is_old(replica, facts, 60), "");
+    facts.read_only = true;
+    EXPECT_THAT(why_data_is_old(replica, facts, 60), HasSubstr("not running"));
+    auto& link = facts.link.emplace();
+    link.receiver = Receiver::running;
+    EXPECT_THAT(why_data_is_old(replica, facts, 60), HasSubstr("not running"));
+    link.applier_running = true;
+    link.lag_seconds = 60;
+    EXPECT_EQ(why_data_is_old(replica, facts, 60), "");
+    link.lag_seconds = 61;
+    EXPECT_THAT(why_data_is_old(replica, facts, 60), HasSubstr("more than 60 s behind"));
+    link.lag_seconds = 0;
+    replica.state = HostState::replication_delay;
+    EXPECT_THAT(why_data_is_old(replica, facts, 60), HasSubstr("behind"));
+}
+
 Host host(const std::string& name, HostMode mode, HostState state)
 {
     Host made;

@@ -46,6 +46,15 @@ TEST(ASecret, LeavesTheCibWellFormed)
         " <nvpair value=\"[removed]\" name=\"api_token\" id=\"i\"/>\n");
 }
 
+TEST(TheJournal, LosesTheEntriesOfTheServer)
+{
+    EXPECT_EQ(
+        journal_without_server("2027-01-05T06:00:00+0000 M1 mysqld[7]: Statement: SELECT\n"
+                               "                                      'a row'\n"
+                               "2027-01-05T06:00:01+0000 M1 pacemaker-controld[5]: notice: mysqld\n"),
+        "2027-01-05T06:00:01+0000 M1 pacemaker-controld[5]: notice: mysqld\n");
+}
+
 TEST(TheLastHours, BeginAtTheFirstLineThatIsYoungEnough)
 {
     // 2026-01-01 00:30 UTC, which is 01:30 on this host
