@@ -34,7 +34,8 @@ The command goes on when its terminal is closed, and then writes its result to t
 
 *--archive-logs*
 	On the writer: adds all transactions since the last run to the archive beside the backups. Another host archives only
-	transactions that the writer's binary log lacks. *mmm-archive-logs.timer* runs it every 20 seconds.
+	transactions that the writer's binary log lacks. *mmm-archive-logs.timer* runs it every 20 seconds. It fails if no backup
+	in the same place leads to these logs; they are archived all the same.
 
 *--compress* [gzip|zstd]
 	Compresses, with zstd where it is installed.
@@ -50,14 +51,16 @@ The command goes on when its terminal is closed, and then writes its result to t
 *--if-spared*
 	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
 	writer. So every host can have the same line in its crontab. A bystander, a filtered host, or one in which
-	*mmm_control compare* has found differences comes last, and its backup is marked as partial.
+	*mmm_control compare* has found differences comes last, and its backup is marked as partial. If no replica is in
+	service, the command fails on every host.
 
 *--writer*
 	Backs up even if this host is the writer.
 
 *--verify* [_BACKUP_]
 	Tests the last backup with its archived logs, or _BACKUP_ alone. Restores it into a temporary directory, starts a private
-	server, reads all rows of all tables, and compares the result with what the backup has recorded.
+	server, reads all rows of all tables, and compares the result with what the backup has recorded. It also fails for the
+	damage that *--list* shows.
 
 *--work-dir* _DIRECTORY_
 	Where *--verify* restores the backup. Default: the directory of the backups, or /var/tmp if there is none.
@@ -76,7 +79,7 @@ The command goes on when its terminal is closed, and then writes its result to t
 	Prints lines of progress on standard error, even if that is no terminal.
 
 *--list*
-	Lists the backups, the times to which the database can be restored, and missing files.
+	Lists the backups, the times to which the database can be restored, and missing or damaged files. It fails if there are any.
 
 *--database* _RESOURCE_
 	The database resource, if the cluster has several.
@@ -99,6 +102,8 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 :  invalid command line
 |  *3*
 :  nothing was done: this host is the writer, or *--if-spared* has chosen another host
+|  *4*
+:  the backup is partial: its host is quarantined, is known to lack data, does not replicate, or is far behind
 
 # FILES
 

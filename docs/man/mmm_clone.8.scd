@@ -26,8 +26,11 @@ a full copy on its own disk (_packed-clone_). If the source has tables of other 
 The server of _HOST_ keeps running until the new data is complete and checked. The old data is removed when the host replicates
 again. If the disk cannot hold both, *mmm_clone* asks whether to remove the old data first.
 
-If all replicas have stopped at the same transaction, the writer's data is probably the wrong one. *mmm_clone* then warns, and
-keeps the old data until you type *mmm_restore --remove-old*.
+In three cases the old data is kept until you type *mmm_restore --remove-old* on _HOST_:
+
+- It has tables that this cluster did not make, or that were never found equal to the writer's since a take-over.
+- _HOST_ has transactions that the writer lacks, and its last binary logs may not have them all.
+- All replicas have stopped at the same transaction, so the writer's data is probably the wrong one.
 
 Pacemaker runs the transfer, with a temporary resource on each of the two hosts. The data goes over one TLS 1.3 connection.
 Each host accepts only the certificate that the other one has made for this transfer. A firewall between the hosts must allow TCP

@@ -174,8 +174,8 @@ that everybody may read or write are refused.
 	of its data, and the other hosts' data is compared with it. That needs mmm-ha-tools on each host. It fails if a replica differs,
 	although the cluster then runs.
 
-	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and replaces its data with
-	*mmm_clone*(8). The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
+	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and gives it the data with
+	*mmm_clone*(8). Its server does not start before that, and tables of its own are kept until *mmm_restore --remove-old*. The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
 	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
 	durability=lossless. No other server restarts.
 

@@ -137,7 +137,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *report* [*--hours* _n_] [*--json*] [_file_]
 	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
-	the last 6 or _n_ hours of this host's logs, without passwords. Needs root, and no cluster. An existing
+	the last 6 or _n_ hours of this host's logs, without passwords and without the values of rows. Needs root, and no cluster. An existing
 	file is not replaced.
 
 *promote* [*--json*] _host_
@@ -216,13 +216,15 @@ pcs constraint location mysql-clone rule constraint-id=mmm-prefer-writer role=Pr
 
 # EXIT STATUS
 
-As with MySQL-MMM, 0 whenever there is a reply, whatever it says: the first word of the reply is "OK:"
-or "ERROR:". 1 when the cluster does not answer, or the database resource or its history is not found. 128 and the number of the signal when a command that
-waits, or *--watch*, was interrupted. 255 without a command.
+The commands that MySQL-MMM lacks exit with 0 only if they have succeeded and found no fault, with 2 for wrong usage, and otherwise with 1.
+So *status* and *compare* exit with 1 unless their result is OK, *why* if it lists a problem, *plan lose* unless its outcome is _survives_,
+*plan move_role* unless the move would work, *quarantine* if its list is incomplete, and *drill* unless it has passed.
 
-With *--strict*, or MMM_STRICT=1 in the environment, also 1 for a reply that begins with "ERROR:" or
-"Error:", and 2 for an invalid command. *status* and *compare* then exit with 1 unless their result is OK, *plan lose* unless
-its outcome is _survives_, and *drill* unless it has passed.
+MMM's own commands (*show*, *checks*, *mode*, *ping*, *help*, *move_role*, and those that begin with *set\_*) exit as in MMM: with 0 whenever there is a reply,
+even one that begins with "ERROR:". With *--strict*, or MMM_STRICT=1 in the environment, they exit like the others.
+
+Every command exits with 1 when the cluster does not answer, or the database resource or its history is not found; with 128 and the number of the signal when
+it was interrupted while it waited or watched; and with 255 if none is given.
 
 Replies go to standard output, even those with "ERROR:"; all else goes to standard error.
 

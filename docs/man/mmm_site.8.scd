@@ -28,7 +28,8 @@ again after an interruption.
 *fill*
 	Copy the source's data and accounts into this host, give the data to the other hosts by *mmm_clone*(8), and compare all
 	hosts with the source. Hosts that replicate from the source are left alone, unless their data differs and *--discard* is given.
-	root must be able to log in to this host's server with the *mysql* client.
+	Without *--discard* it refuses if this host has tables, and other hosts set theirs aside.
+	It fails unless all hosts are found equal. root must be able to log in to this host's server with the *mysql* client.
 
 *promote*
 	Take over from the source, which must be read-only. The new writer verifies that it has all of the source's transactions.
