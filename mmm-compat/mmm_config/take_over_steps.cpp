@@ -193,8 +193,14 @@ private:
     {
         const model::LastComparison inherited{
             .at = wall_clock(), .reference = primary_, .is_inherited = true};
+        const bool has_tables =
+            !std::ranges::find(hosts, primary_, &SurveyedHost::name)->server->tables.empty();
         for (const auto& host : hosts) {
             const bool is_empty = contains(plan.empty_hosts, host.name);
+            RETURN_IF_ERROR(set_attribute(
+                host.name,
+                model::attribute_name("taken-over", database_.id),
+                has_tables ? "1" : ""));
             RETURN_IF_ERROR(set_attribute(
                 host.name,
                 model::attribute_name("compared", database_.id),

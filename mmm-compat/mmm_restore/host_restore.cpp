@@ -126,10 +126,10 @@ replace::DataReplacement replacement_of(const RestoreContext& context, bool& is_
                                                  : replace::NewData::follows_writer});
 }
 
-Result<> keep_foreign_data(const RestoreContext& context, const DataPlaces& places)
+Result<> set_old_data_aside(const RestoreContext& context, const DataPlaces& places)
 {
     context.tell(
-        cat("this cluster may not have made the old data, so that stays in ",
+        cat("the old data may have rows that no other host has, so it stays in ",
             copies::place_of_kept_data(places),
             " until you type mmm_restore --remove-old"));
     return replace::keep_and_report_old_data(
@@ -163,8 +163,11 @@ Result<RestoredData> replace_data(
         RETURN_IF_ERROR(ban_of(host).stop_server(host.server, {}));
     }
     RETURN_IF_ERROR(replacement.install([&] { return copies::exchange_data(places); }));
-    if (replacement.keeps_old_data()) {
-        RETURN_IF_ERROR(keep_foreign_data(context, places));
+    // Without a writer the old data may be newer than the backup and its logs.
+    const bool may_be_newer =
+        context.writer() == nullptr && host.enabled && !context.command.discard;
+    if (replacement.keeps_old_data() || may_be_newer) {
+        RETURN_IF_ERROR(set_old_data_aside(context, places));
     }
     if (context.writer() == nullptr) {
         RETURN_IF_ERROR(copies::note_restore(
@@ -259,7 +262,7 @@ Outcome finish_exchange(const RestoreContext& context)
              });
          },
          // Whose data that was is no longer known.
-         [&] { return keep_foreign_data(context, *places); },
+         [&] { return set_old_data_aside(context, *places); },
          [&] { return ban_of(host).let_server_start(Deadline::after(cluster_limit)); }});
     if (!finished) {
         return failed(finished.error());

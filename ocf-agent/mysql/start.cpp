@@ -243,7 +243,7 @@ ocf::Outcome start(const ocf::Call& call)
         return start_failed(std::move(gone).error());
     }
     auto usable = check_settings(call, settings);
-    usable = usable ? check_has_data(call) : std::move(usable);
+    usable = usable ? check_has_data(call, settings) : std::move(usable);
     if (!usable) {
         pace_starts(call, settings, StartResult::failed);
         return Outcome::failure(usable.error());

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A host that joins loses no data of its own, and serves nobody before it has the cluster's."""
+import re
 import unittest
 
 from support.chores import MYSQL, ChoreTest, without_host
@@ -89,6 +90,18 @@ class EmptyHosts(RunningSite):
         self.run_on("M1", *APPLY, within=900)
         self.wait_until_whole()
         self.assertEqual([self.sql(node, "SELECT id FROM app.orders") for node in NODES], ["1"] * len(NODES))
+
+        self.install_anew("slave1")
+        self.wait_for("the reason", lambda: re.search("has no tables.*mmm_clone slave1", self.run_on("M1", "mmm_control", "why", "slave1")), 60)
+        self.assertEqual(self.readers_of("slave1"), [])
+        self.run_on("M1", "mmm_clone", "slave1", within=600)
+        self.assertEqual(self.sql("slave1", "SELECT id FROM app.orders"), "1")
+
+    def install_anew(self, host):
+        """What a new machine has: neither the cluster's tables nor notes."""
+        self.run_on("M1", "pcs", "node", "standby", host, "--wait")
+        self.shell(host, "rm -r /var/lib/mysql/app /var/lib/mmm-ha/*")
+        self.run_on("M1", "pcs", "node", "unstandby", host)
 
 
 @in_the_long_run

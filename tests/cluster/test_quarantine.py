@@ -119,12 +119,21 @@ class AQuarantinedHost(ChoreTest):
         self.strand("INSERT INTO app.stranded VALUES (42)")
         self.run_on("M1", "mmm_clone", "M1", within=400)
         self.wait_until_whole()
+        self.assertNotIn("--remove-old", self.control("M2", "why", "M1"))
         self.control("M1", "move_role", "writer", "M1")
         self.strand("INSERT INTO app.stranded VALUES (43)")
         self.write_login("M1")
         found = [(each["rows"][0]["key"], each["verdict"], bool(each["kept_in"])) for each in self.verdicts("--login", LOGIN)]
         self.assertEqual(found, [("id=42", "unknown", True), ("id=43", "free", False)])
         self.assertEqual([each["verdict"] for each in self.verdicts("--with-kept", "--login", LOGIN)], ["free", "free"])
+
+    @in_the_long_run
+    def test_keeps_its_old_data_in_a_rebuild_if_the_last_logs_lack_a_transaction(self):
+        self.sql("M1", "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
+        self.wait("settled")
+        self.strand("; FLUSH BINARY LOGS; ".join(f"INSERT INTO app.stranded VALUES ({number})" for number in range(4)))
+        self.run_on("M1", "mmm_clone", "M1", within=400)
+        self.assertIn("mmm_restore --remove-old", self.control("M2", "why", "M1"))
 
     @in_the_long_run
     def test_keeps_its_transactions_in_a_rebuild_before_its_server_is_back(self):

@@ -48,6 +48,7 @@ case "$*" in
 *mmm-epoch*) echo '<cib admin_epoch="0"/>' ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
 *--name=mmm-joining*--query*) cat /run/joining 2>/dev/null ;;
+*--node=m2*--name=mmm-taken-over*--query*) cat /run/taken-over 2>/dev/null ;;
 *--name=mmm-kept-mysql*--query*) ! test -e /run/admin-order || echo 1 ;;
 *--node=m1*--name=mmm-writer-mysql*--query*) ! test -e /run/slow-record || sleep 6; cat /run/writer-record 2>/dev/null ;;
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;

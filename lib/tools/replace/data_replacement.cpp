@@ -10,14 +10,42 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/tools/copies/file_moves.h"
+#include "lib/tools/copies/own_database.h"
 #include "lib/tools/copies/server_files.h"
+#include "lib/tools/copies/transaction_reader.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "lib/tools/replace/foreign_data.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
 
 namespace mmm::replace {
+
+namespace {
+
+/// `tail` is the directory with the last binary logs. Without GTIDs or a writer nobody can tell.
+bool may_have_own_transactions_before(const std::string& database, const std::string& tail)
+{
+    const auto deadline = Deadline::after(std::chrono::seconds(30));
+    const auto notes = mysql::read_host_notes(database).value_or({});
+    const auto host = copies::read_this_host(database, deadline);
+    if (!notes.has_gtids() || (host && host->roles.writer().empty())) {
+        return false;
+    }
+    const auto writers = host ? copies::transactions_of_writer(*host, deadline) : std::nullopt;
+    const auto files = copies::names_in(tail).value_or({});
+    if (!writers || files.empty()) {
+        return true;
+    }
+    const auto first = copies::TransactionReader::open(cat(tail, "/", std::ranges::min(files)));
+    return !first ||
+           !first->before().within(
+               writers->merged_with(notes.harmless.own).merged_with(notes.harmless.fetched));
+}
+
+} // namespace
 
 Result<> keep_and_report_old_data(
     const std::string& database, const std::string& host, const copies::DataPlaces& places)
@@ -48,9 +76,11 @@ Result<> DataReplacement::discard_old_data(const Action& remove)
 
 Result<> DataReplacement::install(const Action& exchange)
 {
-    keeps_old_data_ =
-        !is_given_up_ && has_foreign_data(order_.database, order_.host, order_.server);
+    const bool is_there = !is_given_up_;
+    const bool is_foreign =
+        is_there && has_foreign_data(order_.database, order_.host, order_.server);
     RETURN_IF_ERROR(give_up_old_data());
+    keeps_old_data_ = is_there && (keeps_old_data_ || is_foreign || is_tail_too_short_);
     return exchange_and_finish(exchange);
 }
 
@@ -122,7 +152,7 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
 }
 
 /// They are in the end of the binary log.
-Result<> DataReplacement::keep_own_transactions() const
+Result<> DataReplacement::keep_own_transactions()
 {
     const auto files = copies::read_server_files(order_.server);
     RETURN_IF_ERROR(files);
@@ -136,6 +166,10 @@ Result<> DataReplacement::keep_own_transactions() const
     const auto kept = mysql::keep_binlog_tail(log.string());
     RETURN_IF_ERROR(kept);
     log::notice(cat("the end of this host's own binary log is kept in ", *kept));
+    is_tail_too_short_ = may_have_own_transactions_before(order_.database, *kept);
+    if (is_tail_too_short_) {
+        log::warning("earlier binary logs may have more transactions that only this host has");
+    }
     return {};
 }
 

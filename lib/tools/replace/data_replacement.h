@@ -81,7 +81,7 @@ public:
 
 private:
     Result<> give_up_old_data();
-    [[nodiscard]] Result<> keep_own_transactions() const;
+    [[nodiscard]] Result<> keep_own_transactions();
     [[nodiscard]] Result<> drop_old_notes() const;
     [[nodiscard]] Result<> exchange_and_finish(const Action& exchange) const;
 
@@ -90,6 +90,8 @@ private:
     bool is_given_up_ = false;
     /// The host is quarantined, or was the writer and has not been compared with the next one.
     bool has_own_transactions_ = false;
+    /// Some of these may be older than the binary logs that step 2 keeps.
+    bool is_tail_too_short_ = false;
     bool keeps_old_data_ = false;
 };
 

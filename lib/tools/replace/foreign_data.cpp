@@ -2,48 +2,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/replace/foreign_data.h"
 
-#include "lib/base/cat.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/note_store.h"
+#include "lib/node/user_tables.h"
 #include "lib/tools/copies/copy.h"
-#include "lib/tools/copies/file_moves.h"
-#include "lib/tools/copies/table_inventory.h"
-#include "lib/tools/model/copies/data_files.h"
-
-#include <algorithm>
-#include <filesystem>
 
 namespace mmm::replace {
-
-namespace {
-
-bool may_have_user_tables(const std::string& datadir)
-{
-    const auto names = copies::names_in(datadir);
-    const auto inventory = copies::read_inventory(datadir);
-    if (!names || !inventory) {
-        return true;
-    }
-    // From MySQL 8 on, a table in a shared tablespace has no file of its own.
-    const bool has_dictionary = copies::is_there(cat(datadir, "/mysql.ibd"));
-    const auto may_hide_tables = [&](const std::string& name) {
-        std::error_code gone;
-        return has_dictionary && model::is_user_schema(name) &&
-               std::filesystem::is_directory(cat(datadir, "/", name), gone);
-    };
-    return std::ranges::any_of(inventory->all(), model::is_user_table_file) ||
-           std::ranges::any_of(*names, may_hide_tables);
-}
-
-} // namespace
 
 bool has_foreign_data(
     const std::string& database, const std::string& host, const copies::LocalServer& server)
 {
-    if (!may_have_user_tables(server.datadir)) {
+    if (!mysql::may_have_user_tables(server.datadir)) {
         return false;
     }
     const auto deadline = Deadline::after(std::chrono::seconds(20));

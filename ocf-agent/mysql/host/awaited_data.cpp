@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/awaited_data.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/joining.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/log_files.h"
+#include "lib/node/note_store.h"
+#include "lib/node/user_tables.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/insist.h"
 
@@ -28,7 +32,34 @@ Error waits_for_data()
 
 } // namespace
 
-Result<> check_has_data(const ocf::Call& call)
+Result<bool> is_empty_after_take_over(const ocf::Call& call, const Settings& settings)
+{
+    if (may_have_user_tables(settings.datadir)) {
+        return false;
+    }
+    // The users may have dropped all their tables.
+    const auto notes = read_host_notes(settings.resource).value_or({});
+    if (notes.is_data_new ||
+        (notes.data && notes.data->files == identity_of_files(settings.datadir))) {
+        return false;
+    }
+    // A node that is new, or was removed and added again, has no attributes.
+    for (const auto& master : settings.masters) {
+        const auto mark = insist(call.deadline, [&] {
+            return cluster::PacemakerTools().read_permanent_attribute(
+                model::attribute_name("taken-over", settings.resource),
+                master,
+                call.deadline.within(tool_budget));
+        });
+        RETURN_IF_ERROR(mark);
+        if (!mark->empty()) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Result<> check_has_data(const ocf::Call& call, const Settings& settings)
 {
     if (!call.environment.promotable) {
         return {};
@@ -37,7 +68,19 @@ Result<> check_has_data(const ocf::Call& call)
         return attribute_of_this_node(call, model::attribute_name("mmm-joining"));
     });
     RETURN_IF_ERROR(joining);
-    return *joining == model::awaits_data ? waits_for_data() : Result<>();
+    if (*joining == model::awaits_data) {
+        return waits_for_data();
+    }
+    const auto is_empty = is_empty_after_take_over(call, settings);
+    RETURN_IF_ERROR(is_empty);
+    if (!*is_empty) {
+        return {};
+    }
+    return Error{
+        Errc::bad_on_this_host,
+        cat("this server has no tables, and the cluster's data is older than its binary logs; type "
+            "mmm_clone ",
+            call.environment.node)};
 }
 
 Result<> check_found_server_has_data(const ocf::Call& call)

@@ -14,6 +14,7 @@
 #include "lib/node/defect_file.h"
 #include "lib/node/mount_points.h"
 #include "lib/node/note_store.h"
+#include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/server/server_log.h"
 
 #include <unistd.h>
@@ -49,11 +50,15 @@ void start_rebuilder(const std::string& node, const Settings& settings, const mo
     }
 }
 
-std::optional<model::Defect> defect_of_data(const Settings& settings)
+std::optional<model::Defect> defect_of_data(ocf::Call call, const Settings& settings)
 {
     if (::access(cat(settings.datadir, "/mysql").c_str(), F_OK) != 0 && errno == ENOENT) {
         return model::Defect{
             model::Defect::Kind::no_data, "its data directory holds no system tables"};
+    }
+    call.deadline = Deadline::after(report_budget); // the action has ended
+    if (is_empty_after_take_over(call, settings).value_or(false)) {
+        return model::Defect{model::Defect::Kind::no_data, "its server has no tables"};
     }
     for (auto log : ends_of_logs(settings)) {
         log.size = 0;
@@ -97,7 +102,7 @@ void look_for_defect_of_data(const ocf::Call& call, const Settings& settings)
         return;
     }
     log::failure(run_in_background("mmm-rebuild", {}, [=] {
-        if (const auto defect = defect_of_data(settings)) {
+        if (const auto defect = defect_of_data(call, settings)) {
             report_defect(call, settings, defect);
         }
     }));

@@ -29,7 +29,8 @@ constexpr auto kept_attributes = std::to_array<model::Stored>(
      "events",
      "backups",
      "backups-home",
-     "restored"});
+     "restored",
+     "taken-over"});
 
 Result<std::string> read_own_attribute(const ocf::Call& call, model::Stored what)
 {

@@ -334,7 +334,7 @@ class Moving(MmmControlTest):
         self.check("plan move_role writer M1",
                    "Plan: move role 'writer' from 'M2' to 'M1'. Nothing is changed.\n"
                    "Pacemaker's state does not prevent the move\n"
-                   + self.unasked.replace("mmm_control: the", "not known: the") + "\n")
+                   + self.unasked.replace("mmm_control: the", "not known: the") + "\n", 1)
         written = [call for call in self.calls("attrd_updater") if "--query" not in call]
         self.assertEqual((self.calls("crm_resource"), written), ([], []))
 
@@ -406,7 +406,7 @@ class Explaining(MmmControlTest):
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
         self.assertNotIn("slave1", self.run_it("why", "M1").stdout)
-        self.check("why M9", "ERROR: Unknown host name 'M9'!\n")
+        self.check("why M9", "ERROR: Unknown host name 'M9'!\n", 1)
 
     def test_tells_the_history_without_a_cluster(self):
         self.install("crm_mon", DISCONNECTED)
@@ -455,10 +455,10 @@ class AcceptingLoss(MmmControlTest):
 
     def test_changes_nothing_without_the_option_or_with_a_writer(self):
         self.check("promote M2", "ERROR: Can't promote 'M2': could not promote: stub refuses, 3 transactions of M1 are missing "
-                   "here. To promote it anyway and accept the loss: mmm_control promote --accept-loss M2\n")
+                   "here. To promote it anyway and accept the loss: mmm_control promote --accept-loss M2\n", 1)
         self.write("status", captured("refused.crm_mon.xml"))
         self.check("promote --accept-loss M2", "ERROR: Can't promote 'M2': 'M1' is the writer, so no transaction has to "
-                   "be discarded. Use: mmm_control move_role writer M2.\n")
+                   "be discarded. Use: mmm_control move_role writer M2.\n", 1)
         self.assertEqual((self.calls("crm_resource"), self.calls("attrd_updater")), ([], []))
 
 

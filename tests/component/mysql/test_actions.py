@@ -3,6 +3,7 @@
 """The life of one server under the agent, every action twice."""
 import contextlib
 import os
+import shutil
 import signal
 import subprocess
 import unittest
@@ -83,6 +84,16 @@ class AStart(OneHost):
         self.do(self.host, "stop")
         self.host.run("sh", "-c", "echo 1 >/run/joining")  # version 0.6.0 could leave this on a host with data
         self.do(self.host, "start")
+
+    def test_is_refused_without_tables_in_a_cluster_that_took_a_database_over(self):
+        shutil.rmtree(self.host.path("data/app"))
+        self.host.run("sh", "-c", "echo 1 >/run/taken-over")
+        self.do(self.host, "start", ARGS, "this server has no tables", "mmm_clone m1")
+        self.host.run("rm", "/run/taken-over")
+        self.do(self.host, "start")
+        self.do(self.host, "stop")
+        self.host.run("sh", "-c", "echo 1 >/run/taken-over")
+        self.do(self.host, "start")  # the host knows this data
 
     def test_leaves_everything_off_that_only_the_writer_has(self):
         self.host.configure(read_only=0, event_scheduler="ON", skip_slave_start=0)

@@ -174,6 +174,15 @@ TEST(ATransfer, IsResumedByTheHostAloneAndOnlyIfThatHasACopy)
     EXPECT_THAT(cluster.deeds, Not(Contains("put mmm-clone-slave1-from")));
 }
 
+TEST(ATransfer, KeepsTablesThatTheClusterDidNotMake)
+{
+    AFakeCluster cluster;
+    cluster.looks["slave1"].has_foreign_data = true;
+    ASSERT_TRUE(run_clone(for_slave1(), cluster));
+    EXPECT_THAT(cluster.said.front(), HasSubstr("kept until you type mmm_restore --remove-old"));
+    EXPECT_EQ(cluster.resources["mmm-clone-slave1-to"].parameters["keep_old"], "true");
+}
+
 TEST(ATransfer, IsOnlyPlannedWhenThatIsAll)
 {
     AFakeCluster cluster;

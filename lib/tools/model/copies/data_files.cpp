@@ -53,17 +53,6 @@ bool is_table_file(std::string_view path)
             ends_with_one_of(path, {"/db.opt", ".frm", ".ibd", ".MAD", ".MAI", ".par", ".TRG"}));
 }
 
-bool is_user_schema(std::string_view name)
-{
-    return may_be_schema(name) && name != "mysql" && name != "sys" && name != "mmm";
-}
-
-bool is_user_table_file(std::string_view path)
-{
-    return is_table_file(path) && !path.ends_with("/db.opt") &&
-           is_user_schema(path.substr(0, path.find('/')));
-}
-
 bool is_left_out_by_clone(std::string_view path)
 {
     return !is_passing_table(path) &&

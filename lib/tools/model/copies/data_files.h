@@ -21,13 +21,7 @@ bool may_be_schema(std::string_view name);
 /// "app/orders.ibd": a file of a table of any engine, or the file of a schema.
 bool is_table_file(std::string_view path);
 
-/// A directory of that name may be a schema that is neither the server's own nor mmm-ha's.
-bool is_user_schema(std::string_view name);
-
-/// "app/orders.ibd", but not "mysql/db.frm" or "test/db.opt".
-bool is_user_table_file(std::string_view path);
-
-/// A table's file of an engine that MySQL's CLONE leaves empty.
+/// Such a file of an engine that MySQL's CLONE leaves empty.
 bool is_left_out_by_clone(std::string_view path);
 
 /// A file at the top of the data directory that no server makes for its data: a key, a

@@ -84,7 +84,8 @@ TEST(AServersLog, LosesRowsAndStatements)
         "2027-01-05  6:00:05 9 [Warning] A message of a later version about \"S3CRET\"\n"
         "Query (0x7f5c08010b40): SELECT S3CRET\n");
     EXPECT_EQ(kept.find("S3CRET"), std::string::npos) << kept;
-    EXPECT_NE(kept.find("app.t; Duplicate entry [removed] (error 1062)\n"), std::string::npos) << kept;
+    EXPECT_NE(kept.find("app.t; Duplicate entry [removed] (error 1062)\n"), std::string::npos)
+        << kept;
 }
 
 TEST(AServersLog, KeepsWhatTellsOfStartsConnectionsAndCrashes)

@@ -49,9 +49,10 @@ TEST(ASecret, LeavesTheCibWellFormed)
 TEST(TheJournal, LosesTheEntriesOfTheServer)
 {
     EXPECT_EQ(
-        journal_without_server("2027-01-05T06:00:00+0000 M1 mysqld[7]: Statement: SELECT\n"
-                               "                                      'a row'\n"
-                               "2027-01-05T06:00:01+0000 M1 pacemaker-controld[5]: notice: mysqld\n"),
+        journal_without_server(
+            "2027-01-05T06:00:00+0000 M1 mysqld[7]: Statement: SELECT\n"
+            "                                      'a row'\n"
+            "2027-01-05T06:00:01+0000 M1 pacemaker-controld[5]: notice: mysqld\n"),
         "2027-01-05T06:00:01+0000 M1 pacemaker-controld[5]: notice: mysqld\n");
 }
 
