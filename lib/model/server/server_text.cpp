@@ -109,7 +109,6 @@ std::size_t length_without_rows(std::string_view message)
          " near '",
          " for value ",
          "value: '",
-         "value '",
          "TUPLE",
          "RECORD",
          " tuple ",
