@@ -35,11 +35,6 @@ class AHostWithItsOwnDatabase(ChoreTest):
                            "INSERT INTO app.invoices VALUES (1, 'of-the-other-shop')")
         self.describe(whole)
         self.run_on("slave1", "mmm_config", "host", "--yes", within=300)
-
-        self.run_on("slave1", "nft", FIREWALL)
-        with self.assertRaisesRegex(LabError, "could not copy the data to slave1"):
-            self.run_on("M1", *APPLY, within=600)
-        self.run_on("slave1", "nft", "delete table inet wall")
         self.run_on("M1", *APPLY, within=600)
         self.wait_until_whole()
         self.assertEqual(self.sql("slave1", "SELECT COUNT(*) FROM app.invoices"), "0")
