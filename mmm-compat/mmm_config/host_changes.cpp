@@ -4,7 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/host/joining.h"
+#include "lib/model/host/joining_mark.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/adapters/corosync_file.h"

@@ -9,7 +9,7 @@
 #include "lib/cluster/cib_description.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/configuration/configuration_in_effect.h"
-#include "lib/model/host/joining.h"
+#include "lib/model/host/joining_mark.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/tools/adapters/cib_tools.h"

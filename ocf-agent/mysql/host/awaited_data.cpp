@@ -5,7 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
-#include "lib/model/host/joining.h"
+#include "lib/model/host/joining_mark.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
