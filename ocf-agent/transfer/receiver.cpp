@@ -112,8 +112,19 @@ private:
         const auto deadline = Deadline::after(other_host_budget);
         const auto other = cluster_.wait_for_other(order_.from, stopped_, deadline);
         RETURN_IF_ERROR(other);
+        // The other host gives up at once if a firewall refuses its connection.
+        auto latest = other;
+        const auto has_failed = [&] { return !latest && latest.error().code == Errc::tool_failed; };
+        const auto is_over = [&] {
+            latest = cluster_.wait_for_other(
+                order_.from, stopped_, deadline.within(std::chrono::seconds(1)));
+            return stopped_() || has_failed();
+        };
         for (;;) {
-            auto socket = net::accept_from(*listener, *peer, stopped_, deadline);
+            auto socket = net::accept_from(*listener, *peer, is_over, deadline);
+            if (has_failed()) {
+                return latest.error();
+            }
             RETURN_IF_ERROR(socket);
             auto stream = tls::Stream::open(
                 std::move(*socket),

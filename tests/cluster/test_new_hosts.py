@@ -59,7 +59,8 @@ class EmptyHosts(RunningSite):
     settings = ""
 
     def assert_stays_out_of_service(self, host):
-        self.assertRegex(self.run_on("M1", "mmm_control", "why", host), "has not got the cluster's data yet.*Next: mmm_config apply")
+        self.wait_for("the advice", lambda: re.search(
+            "has not got the cluster's data yet.*Next: mmm_config apply", self.run_on("M1", "mmm_control", "why", host)))
         self.assertIn("'mmm_config apply'", self.run_on("M1", "mmm_control", "set_online", host))
         self.run_on("M1", "pcs", "node", "unstandby", host)
         self.wait_for("a refused start", lambda: f"_start_0 on {host}" in self.run_on("M1", "crm_mon", "-1", "--show-detail"), 60)
