@@ -140,7 +140,7 @@ BREAKS = (
           (("stonith/fence_actions.cpp", "return gone ? Exit::done", "return ended ? Exit::done"),)),
     Break("fenced-by-silence", "After fence_mmm without a status program, a promotion waits for the lease.",
           "cluster/test_fencing.FenceMmm.",
-          ((AGENT + "promotion/lost_writer.cpp", "return !*by_silence;", "return true;"),)),
+          ((AGENT + "promotion/lost_writer.cpp", "if (!*by_silence)", "if (true)"),)),
     Break("host-without-data", "A host that waits for its data starts no server.",
           "component/mysql/test_actions.AStart.",
           (never(AGENT + "host/awaited_data.cpp", "*joining == model::awaits_data"),)),

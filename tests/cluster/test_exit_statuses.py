@@ -28,7 +28,8 @@ class ExitStatuses(ChoreTest):
         self.sql(self.writer(), "CREATE TABLE app.orders (id INT PRIMARY KEY); INSERT INTO app.orders VALUES (1), (2)")
         self.assert_ends(0, "OK: ", "slave1", "mmm_control", "compare")
         self.assert_ends(0, "is the writer", "slave1", "mmm_control", "why")
-        unlogged = "SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */; {}; SET @a = 0 /*!50708 , GLOBAL super_read_only = 1 */"
+        unlogged = ("SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */; {}; "
+                    "SET sql_log_bin = 1 /*!50708 , GLOBAL super_read_only = 1 */")
         self.sql("slave1", unlogged.format("DELETE FROM app.orders WHERE id = 2"))
         for command in ("compare", "why", "status"):
             self.assert_ends(1, "app.orders", "slave1", "mmm_control", command)

@@ -20,7 +20,8 @@ class AHostWithItsOwnDatabase(ChoreTest):
     unit = "mariadb"
 
     def files_with_its_rows(self):
-        return self.run_on("slave1", "sh", "-c", "grep -rls of-the-other-shop /var/lib/mysql* /var/lib/.mmm* || true").split()
+        search = "grep -rls of-the-other-shop /var/lib/mysql* /var/lib/.mmm* || true"
+        return self.run_on("slave1", "sh", "-c", search).split()
 
     def test_keeps_it_until_an_operator_removes_it(self):
         whole = self.description()
@@ -38,7 +39,8 @@ class AHostWithItsOwnDatabase(ChoreTest):
         self.run_on("M1", *APPLY, within=600)
         self.wait_until_whole()
         self.assertEqual(self.sql("slave1", "SELECT COUNT(*) FROM app.invoices"), "0")
-        self.wait_for("the end of the transfer", lambda: "mmm-clone" not in self.run_on("M1", "cibadmin", "--query", "--scope", "resources"))
+        self.wait_for("the end of the transfer",
+                      lambda: "mmm-clone" not in self.run_on("M1", "cibadmin", "--query", "--scope", "resources"))
         self.assertRegex(" ".join(self.files_with_its_rows()), "old-kept/1/")
         self.assertIn("mmm_restore --remove-old", self.control("M1", "why", "slave1"))
 
@@ -58,20 +60,25 @@ class AHostWithItsOwnDatabaseOfMysql(AHostWithItsOwnDatabase):
 class EmptyHosts(RunningSite):
     settings = ""
 
+    def wait_for_why(self, host, words):
+        self.wait_for(words, lambda: re.search(words, self.run_on("M1", "mmm_control", "why", host)), 60)
+
     def assert_stays_out_of_service(self, host):
-        self.wait_for("the advice", lambda: re.search(
-            "has not got the cluster's data yet.*Next: mmm_config apply", self.run_on("M1", "mmm_control", "why", host)))
+        self.wait_for_why(host, "has not got the cluster's data yet.*Next: mmm_config apply")
         self.assertIn("'mmm_config apply'", self.run_on("M1", "mmm_control", "set_online", host))
         self.run_on("M1", "pcs", "node", "unstandby", host)
-        self.wait_for("a refused start", lambda: f"_start_0 on {host}" in self.run_on("M1", "crm_mon", "-1", "--show-detail"), 60)
+        self.wait_for("a refused start",
+                      lambda: f"_start_0 on {host}" in self.run_on("M1", "crm_mon", "-1", "--show-detail"), 60)
         self.wait(f"mysqld={host}:down")
         self.assertEqual(self.readers_of(host), [])
 
     def test_serve_nobody_after_a_failed_copy(self):
-        on_all(lambda node: self.start_server(node, f"server_id = {11 + NODES.index(node)}\nlog_bin = mysql-bin\n{self.settings}"))
-        self.sql("M1", "SET sql_log_bin = 0; CREATE TABLE app.orders (id INT PRIMARY KEY); INSERT INTO app.orders VALUES (1)")
-        self.run_on("M1", "mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66", "--slaves", "slave1=192.168.0.67",
-                    "--writer", WRITER_IP, "--readers", "192.168.0.71,192.168.0.72,192.168.0.73")
+        on_all(lambda node: self.start_server(
+            node, f"server_id = {11 + NODES.index(node)}\nlog_bin = mysql-bin\n{self.settings}"))
+        self.sql("M1", "SET sql_log_bin = 0; CREATE TABLE app.orders (id INT PRIMARY KEY) SELECT 1 AS id")
+        self.run_on("M1", "mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66",
+                    "--slaves", "slave1=192.168.0.67", "--writer", WRITER_IP,
+                    "--readers", "192.168.0.71,192.168.0.72,192.168.0.73")
         self.copy_description()
         self.make_the_fencing_device()
         for node in reversed(NODES):
@@ -88,7 +95,7 @@ class EmptyHosts(RunningSite):
         self.assertEqual([self.sql(node, "SELECT id FROM app.orders") for node in NODES], ["1"] * len(NODES))
 
         self.install_anew("slave1")
-        self.wait_for("the reason", lambda: re.search("has no tables.*mmm_clone slave1", self.run_on("M1", "mmm_control", "why", "slave1")), 60)
+        self.wait_for_why("slave1", "has no tables.*mmm_clone slave1")
         self.assertEqual(self.readers_of("slave1"), [])
         self.run_on("M1", "mmm_clone", "slave1", within=600)
         self.assertEqual(self.sql("slave1", "SELECT id FROM app.orders"), "1")

@@ -39,7 +39,7 @@ class NextSteps(ClusterTest):
         return json.loads(self.shell(REPORTS, "mmm_control status --json || true"))
 
     def until(self, what, check, within=40):
-        return wait_until(check, lambda: f"{what}:\n{self.shell(REPORTS, 'mmm_control why || true')}", within, interval=1)
+        return wait_until(check, lambda: f"{what}:\n{self.run_on(REPORTS, 'mmm_control', 'why')}", within, interval=1)
 
     def commands(self, code, beginning=""):
         return [command.strip() for each in self.status()["warnings"] if each["code"] == code

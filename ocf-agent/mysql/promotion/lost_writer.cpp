@@ -11,6 +11,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/insist.h"
 
 #include <algorithm>
@@ -33,13 +34,28 @@ bool in_hand(const ocf::Call& call, const std::string& host)
            contains(lists.demote, host) || contains(lists.stop, host);
 }
 
-/// The last writer, when the cluster has lost it and nothing is known of its end.
-Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Settings& settings)
+/// False if that cannot be found out.
+bool takes_part_in_cluster(const ocf::Call& call, const std::string& host)
+{
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto nodes = tools.read_nodes(deadline).value_or({});
+    return host == call.environment.node ||
+           (std::ranges::count(nodes, cluster::ListedNode{host, true}) != 0 &&
+            tools.has_joined(host, deadline).value_or(false));
+}
+
+/// The last writer, when the cluster has lost it and nothing is known of its end. `by_silence`:
+/// fencing may have taken a host that is only cut off for one that is off.
+Result<std::optional<std::string>>
+lost_writer(const ocf::Call& call, const Settings& settings, bool by_silence)
 {
     const ClusterMemory memory(call.environment.resource);
     auto record = TermStore(settings).read_last(call.deadline);
     RETURN_IF_ERROR(record);
-    if (!*record || model::is_outside((*record)->writer) || in_hand(call, (*record)->writer)) {
+    if (!*record || model::is_outside((*record)->writer) ||
+        (in_hand(call, (*record)->writer) &&
+         (!by_silence || takes_part_in_cluster(call, (*record)->writer)))) {
         return std::optional<std::string>();
     }
     const auto departure = memory.read_departure((*record)->writer, call.deadline);
@@ -48,9 +64,8 @@ Result<std::optional<std::string>> lost_writer(const ocf::Call& call, const Sett
 }
 
 /// From 3.0.2 on Pacemaker goes by fencing-enabled, before that by stonith-enabled. Where one of
-/// them says no, nobody may have fenced. A host that is only cut off is as silent as one that is
-/// off.
-Result<bool> is_fencing_certain(const ocf::Call& call)
+/// them says no, nobody may have fenced.
+Result<bool> is_fencing(const ocf::Call& call)
 {
     for (const auto* option : {"stonith-enabled", "fencing-enabled"}) {
         auto enabled = insist(call.deadline, [&] {
@@ -61,10 +76,7 @@ Result<bool> is_fencing_certain(const ocf::Call& call)
             return false;
         }
     }
-    const auto by_silence = insist(
-        call.deadline, [&] { return cluster::PacemakerTools().fences_by_silence(call.deadline); });
-    RETURN_IF_ERROR(by_silence);
-    return !*by_silence;
+    return true;
 }
 
 /// Nothing when it does not answer.
@@ -126,14 +138,22 @@ outlast_lost_writer(const ocf::Call& call, const Settings& settings)
 {
     const bool all_in_hand = std::ranges::all_of(
         settings.masters, [&](const std::string& master) { return in_hand(call, master); });
-    if (settings.lease.count() == 0 || !call.environment.promotable || all_in_hand) {
+    // The cluster lists a fenced host among those that it stops.
+    if (settings.lease.count() == 0 || !call.environment.promotable ||
+        (all_in_hand && call.environment.lists.stop.empty())) {
         return std::optional<std::string>();
     }
-    if (auto fencing = is_fencing_certain(call); !fencing || *fencing) {
-        RETURN_IF_ERROR(fencing);
-        return std::optional<std::string>();
+    const auto by_silence = insist(
+        call.deadline, [&] { return cluster::PacemakerTools().fences_by_silence(call.deadline); });
+    RETURN_IF_ERROR(by_silence);
+    if (!*by_silence) {
+        const auto is_stopped = all_in_hand ? Result<bool>(true) : is_fencing(call);
+        RETURN_IF_ERROR(is_stopped);
+        if (*is_stopped) {
+            return std::optional<std::string>();
+        }
     }
-    auto lost = insist(call.deadline, [&] { return lost_writer(call, settings); });
+    auto lost = insist(call.deadline, [&] { return lost_writer(call, settings, *by_silence); });
     return lost && *lost ? wait_for(call, settings, **lost) : lost;
 }
 
