@@ -50,7 +50,7 @@ ROOMS = {
         "notes": {"gtid", "host", "server", "stored", "term"},
         "recovery": {"server", "term"},
         "writer": {"server", "term"},
-        "following": {"log", "notes", "server", "term", "writer"},
+        "following": {"gtid", "log", "notes", "server", "term", "writer"},
         "promotion": {"following", "host", "notes", "stored", "term", "writer"},
         "cluster": {"host", "server", "stored", "term"},
         "configuration": {"cluster", "server"},

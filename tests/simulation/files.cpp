@@ -80,6 +80,12 @@ Result<> check_room_for(const std::string& path)
 
 // lib/base/state_file.h
 
+// Only certificates are asked for, and the simulated hosts have none.
+std::optional<FileVersion> version_of(const std::string& /*path*/)
+{
+    return std::nullopt;
+}
+
 StateValues read_state_file(const std::string& path)
 {
     const auto& files = world().here().files;

@@ -9,6 +9,7 @@
 #include "lib/net/refused_attempts.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
@@ -251,6 +252,17 @@ void look_for_defect_of_data(const ocf::Call& /*call*/, const Settings& /*settin
 
 void note_place_of_data(const Settings& /*settings*/)
 {
+}
+
+// No simulated host joins without data.
+Result<> check_has_data(const ocf::Call& /*call*/, const Settings& /*settings*/)
+{
+    return {};
+}
+
+Result<> check_found_server_has_data(const ocf::Call& /*call*/)
+{
+    return {};
 }
 
 // The simulated servers have InnoDB tables only, and nobody compares them.

@@ -26,14 +26,14 @@ void tell_of_certificate(const Settings& settings, Deadline deadline)
     }
     auto connection = log_in(settings, "", deadline);
     const auto shown =
-        connection ? connection->query("SELECT @@global.ssl_cert") : connection.error();
+        connection ? connection->query("SELECT @@global.ssl_cert AS file") : connection.error();
     if (!shown) {
         log::info(shown.error().message);
         return;
     }
     log::failure(cluster::PacemakerTools().set_private_attribute(
         model::attribute_name("certificate", settings.resource),
-        std::string(shown->first_text(0) == db::certificate_path ? "cluster" : other_certificate),
+        std::string(shown->text(0, "file") == db::certificate_path ? "cluster" : other_certificate),
         deadline));
 }
 

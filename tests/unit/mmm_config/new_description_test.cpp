@@ -40,7 +40,8 @@ TEST(ADescription, OfTwoHostsLetsWritesGoOnAlone)
     auto two = three_hosts();
     two.slaves.clear();
 
-    EXPECT_EQ(suitable_durability(two, 2).durability, model::Durability::available);
+    EXPECT_EQ(suitable_durability(two, 2).durability, model::Durability::lossless);
+    EXPECT_TRUE(suitable_durability(two, 2).continues_alone);
     EXPECT_EQ(suitable_durability(three_hosts(), 3).durability, model::Durability::lossless);
     EXPECT_FALSE(suitable_durability(three_hosts(), 3).continues_alone);
 }
@@ -55,7 +56,7 @@ TEST(ADescription, OfTwoHostsAndAThirdVoteIsLosslessAndContinues)
     EXPECT_EQ(top.text("durability"), "lossless");
     EXPECT_EQ(top.text("without_replica"), "continue");
     two.is_without_gtid = true;
-    EXPECT_EQ(suitable_durability(two, 2).durability, model::Durability::available);
+    EXPECT_FALSE(suitable_durability(two, 2).continues_alone);
 }
 
 TEST(AHostWithItsAddress, HasASignBetween)
@@ -114,6 +115,24 @@ TEST_F(Creating, WritesItForRootOnlyAndTellsWhatIsNext)
     EXPECT_THAT(outcome.text, HasSubstr("durability lossless: "));
     EXPECT_THAT(outcome.text, HasSubstr("scp -p /d/cluster.conf 192.168.0.66:/d/cluster.conf\n"));
     EXPECT_THAT(outcome.text, Not(HasSubstr("192.168.0.65:")));
+}
+
+TEST_F(Creating, TwoHostsWithoutGtidsNeedsAChoice)
+{
+    auto two = three_hosts();
+    two.slaves.clear();
+    two.is_without_gtid = true;
+    EXPECT_THAT(create(two).messages, testing::Contains(HasSubstr("must choose")));
+    two.durability = model::Durability::lossless;
+    EXPECT_EQ(create(two).exit_status, exit_done);
+}
+
+TEST_F(Creating, AgainKeepsTheDurabilityThatWasSet)
+{
+    auto chosen = three_hosts();
+    chosen.durability = model::Durability::available;
+    create(chosen);
+    EXPECT_THAT(create(three_hosts()).text, HasSubstr("is already up to date"));
 }
 
 TEST_F(Creating, AgainChangesNothing)

@@ -41,12 +41,12 @@ mmm_unit_test(model_writer_test
         writer/alone_test.cpp writer/semi_sync_change_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
-    SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp
+    SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp following/ring_limit_test.cpp
     ALONE following/place_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test
     SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp promotion/last_term_test.cpp
-        promotion/stored_inputs_test.cpp
+        promotion/stored_inputs_test.cpp promotion/change_to_lossless_test.cpp
     ALONE promotion/place_promotion_test.cpp promotion/promotion_refusal_test.cpp
         promotion/proof_test.cpp
     LIBRARIES mmm_model)

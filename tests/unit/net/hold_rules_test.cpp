@@ -32,6 +32,15 @@ TEST(AHold, LetsTheReplicasPassBeforeItDropsAnything)
     EXPECT_THAT(passing, HasSubstr("answers ip6 daddr 2001:db8::66 accept\n"));
 }
 
+TEST(AHold, StopsTheApplicationsOnTheHostsBeforeItLetsTheHostsPass)
+{
+    const auto rules = hold_rules(
+        {.port = 3306, .exempt = {*parse_ip_address("192.0.2.66")}, .on_exempt = {40001}});
+    const auto first = rules.substr(0, rules.find("192.0.2.66"));
+    EXPECT_THAT(first, HasSubstr("answers tcp sport @held tcp dport { 40001 } tcp flags"));
+    EXPECT_THAT(first, HasSubstr("requests tcp dport @held tcp sport { 40001 } tcp flags"));
+}
+
 TEST(AHold, OfSomeConnectionsDropsOnlyTheirAnswers)
 {
     const auto rules = hold_rules({.port = 3306, .only = ClientPorts{40001, 40002}});

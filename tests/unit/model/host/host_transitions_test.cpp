@@ -321,5 +321,18 @@ INSTANTIATE_TEST_SUITE_P(
             "State of host 'M1' changed from ADMIN_OFFLINE to AWAITING_RECOVERY"}),
     name_of);
 
+TEST(AHostWhoseDataIsInDoubt, LeavesOnlineAndReturnsOnlyWhenTheDoubtEnds)
+{
+    WatchedHost host;
+    host.be_online();
+    host.seen().doubt_of_data = "its data differs from M2 in shop.orders";
+    EXPECT_EQ(host.state_at(1), HostState::awaiting_recovery);
+    host.order_online();
+    EXPECT_EQ(host.state_at(600), HostState::awaiting_recovery);
+    host.seen().doubt_of_data.clear();
+    host.look_at(601);
+    EXPECT_EQ(host.state_at(610), HostState::online);
+}
+
 } // namespace
 } // namespace mmm::model

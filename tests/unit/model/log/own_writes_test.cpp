@@ -188,6 +188,19 @@ TEST(ALog, TellsWhatAClosedMariadbServerWrote)
     EXPECT_EQ(to_text(found), "flush tables (4294967292-3-2), rows of (app.t) (4294967292-3-3)");
 }
 
+TEST(ALog, TellsWhichLocalWritesTheWriterHasOvertaken)
+{
+    const auto found = scanned(
+        {3, ""},
+        "0-1-7",
+        {event("Gtid", "GTID 4294967292-3-1"),
+         event("Gtid", "GTID 0-1-8"),
+         event("Gtid", "GTID 4294967292-3-2")});
+    ASSERT_EQ(found.size(), 2U);
+    EXPECT_TRUE(found[0].is_overtaken);
+    EXPECT_FALSE(found[1].is_overtaken);
+}
+
 TEST(ALog, TellsWhatAClosedMysqlServerWrote)
 {
     const std::string ours = "3e11fa47-71ca-11e1-9e33-c80aa9429562";

@@ -57,6 +57,15 @@ TEST(ARestartedServer, IsNotDoubtedWhenItHadForgottenItsSource)
         ReceivedDoubt::none);
 }
 
+TEST(ARestartedServer, IsDoubtedAfterAPowerCutWhenItHadFollowedAWriterBefore)
+{
+    EXPECT_EQ(
+        doubt_after_restart(
+            restarted(ServerFamily::mariadb, std::nullopt),
+            {.lost_power = true, .has_followed = true}),
+        ReceivedDoubt::lost_power);
+}
+
 TEST(ARestartedServer, IsDoubtedAfterAPowerCutWhenItCannotBeAsked)
 {
     EXPECT_EQ(

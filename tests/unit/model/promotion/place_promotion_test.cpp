@@ -184,7 +184,8 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").silent(), Host("s1").executed("m1", "3:900").connecting()},
             Rules().lossless(),
             "refuse: durability=lossless needs semi-synchronous replication, which the server of "
-            "m2 does not have; load its plugins, or set durability=available\n"},
+            "m2 does not have; load its plugins, or set durability=available, with which a "
+            "failover can lose commits\n"},
         Scenario{
             "OfALosslessClusterWithASilentSlaveIsRefused",
             Host("m2").executed("m1", "3:900").connecting().with_semi_sync(),

@@ -92,6 +92,19 @@ TEST(TheUnreadRelayLogOfADelayedSlave, IsReadOnlyIfNoBoundOfItsAcknowledgementsI
     EXPECT_TRUE(is_needed()) << "another replica may have more than the candidate";
 }
 
+TEST(ACandidate, IsRefusedForALocalWriteThatTheWriterHasOvertaken)
+{
+    PromotionInputs inputs{
+        .self = m2(),
+        .peers = {Host("m1").silent("connection refused"), Host("s1").has("0-1-100")},
+        .rules = lossless()};
+    EXPECT_TRUE(std::holds_alternative<Plan>(decide_promotion(inputs, {}, false, 0).decision));
+    inputs.rules.local_writes = "rows of (app.accounts) (4294967293-2-1)";
+    EXPECT_NE(
+        to_text(decide_promotion(inputs, {}, false, 0).decision).find("somebody has written on m2"),
+        std::string::npos);
+}
+
 HostFacts silent(const std::string& name)
 {
     return Host(name).silent("connection refused");
@@ -202,10 +215,14 @@ INSTANTIATE_TEST_SUITE_P(
             "stop replication\n"
             "remove the replication settings\n"
             "replicate from m1 (addr-m1)\n"
-            "wait until 0-2-101 of m1 is applied\n" +
-                std::string(opens) +
-                "# the server of m2 cannot open its relay log, so the relay log is discarded\n"
-                "# m1 is 1 transaction ahead (0-2-101)\n"},
+            "wait until 0-2-101 of m1 is applied\n"
+            "stop replication\n"
+            "enable semi-synchronous replication\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
+            "take over the scheduled events\n"
+            "# the server of m2 cannot open its relay log, so the relay log is discarded\n"
+            "# m1 is 1 transaction ahead (0-2-101)\n"},
         Scenario{
             "TheRelayLogOfTheLastWriterDoesNotMatterWhenAllAnswer",
             m2(),
@@ -366,7 +383,8 @@ INSTANTIATE_TEST_SUITE_P(
             {Host("m1").has("0-1-100"), s1("0-1-100")},
             lossless(),
             "refuse: durability=lossless needs semi-synchronous replication, which the server of "
-            "m2 does not have; load its plugins, or set durability=available\n"},
+            "m2 does not have; load its plugins, or set durability=available, with which a "
+            "failover can lose commits\n"},
         Scenario{
             "TheOperatorsWordLiftsIt",
             m2(),
@@ -501,8 +519,10 @@ INSTANTIATE_TEST_SUITE_P(
             m1_is_whole(),
             "replicate from m2 (addr-m2)\n"
             "wait until 0-2-101 of m2 is applied\n"
+            "stop replication\n"
             "enable semi-synchronous replication\n"
             "make the server writable\n"
+            "remove the replication settings\n"
             "take over the scheduled events\n"
             "# m2 is 1 transaction ahead (0-2-101)\n"
             "# m1 was the last writer and still has all its transactions\n"},

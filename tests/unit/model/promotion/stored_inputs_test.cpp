@@ -23,7 +23,7 @@ protected:
     StoredInputs()
     {
         for (const auto what :
-             std::to_array<Stored>({"notes", "unproven", "bystander", "compared"})) {
+             std::to_array<Stored>({"notes", "unproven", "bystander", "compared", "crashed"})) {
             stored_.attributes.add({what}, {});
         }
         stored_.attributes.add({"current"}, {{"slave1", "1"}});
@@ -102,6 +102,60 @@ TEST_F(StoredInputs, MakeAGapOfDataFromBeforeTheCluster)
         gaps(true), ElementsAre(testing::Field(&Gap::what, cat("M2 ", inherited_data_words))));
     term_.writer = "M2"; // its data is the cluster's by now
     EXPECT_THAT(gaps(true), IsEmpty());
+}
+
+class RowsInDoubt : public StoredInputs {
+protected:
+    RowsInDoubt() { stored_.durability = Durability::lossless; }
+
+    std::string gaps()
+    {
+        const auto inputs = made().inputs;
+        std::string text;
+        for (const auto& gap : gaps_of_set_up({inputs.self, inputs.peers, inputs.rules})) {
+            text += gap.what;
+        }
+        return text;
+    }
+
+    const LastComparison difference_{1, "M1", DataResult::differs, {"app.visits"}};
+};
+
+TEST_F(RowsInDoubt, AreAGapAfterAComparisonThatFoundADifference)
+{
+    EXPECT_EQ(gaps(), "");
+    stored_.attributes.add({"compared"}, {{"M2", difference_.to_text()}});
+    EXPECT_EQ(gaps(), "M2 may lack committed rows: its data differs from M1 in app.visits");
+    stored_.durability = Durability::available;
+    EXPECT_EQ(gaps(), "");
+}
+
+TEST_F(RowsInDoubt, AreAGapAfterACrashWithMyisamTables)
+{
+    stored_.attributes.add({"crashed"}, {{"M2", UncheckedTables{9, {"app.visits"}}.to_text()}});
+    EXPECT_THAT(gaps(), HasSubstr("M2 may lack committed rows"));
+}
+
+TEST_F(RowsInDoubt, AreNoGapOnTheLastWriterUnlessItHasLostPowerInItsTerm)
+{
+    term_.writer = "M2";
+    const auto after_crash = [&](std::int64_t lost_power_at) {
+        const UncheckedTables crash{9, {"app.visits"}, false, lost_power_at};
+        stored_.attributes.add({"crashed"}, {{"M2", crash.to_text()}});
+        return gaps();
+    };
+    EXPECT_EQ(after_crash(0), "");
+    EXPECT_EQ(after_crash(4), "");
+    EXPECT_THAT(after_crash(9), HasSubstr("the last writer M2 has lost power"));
+}
+
+TEST_F(RowsInDoubt, StayAGapWhenAllAttributesHaveJustBeenRemoved)
+{
+    stored_.own->notes.attributes["mmm-compared-mysql"] = difference_.to_text();
+    stored_.attributes.add({"kept"}, {{"M2", "1"}});
+    EXPECT_EQ(gaps(), "") << "an operator has removed this one on purpose";
+    stored_.attributes.add({"kept"}, {{"M2", ""}});
+    EXPECT_THAT(gaps(), HasSubstr("its data differs"));
 }
 
 TEST_F(StoredInputs, NameWhatWasNotReadAndAllowNothingWithoutIt)

@@ -188,7 +188,7 @@ INSTANTIATE_TEST_SUITE_P(
         BadNames{"quote", "mysql-9.7", {"x'y", "r", "%"}, "\"x'y\" is not a valid account name"},
         BadNames{"empty", "mysql-9.7", {"a", "", "%"}, "\"\" is not a valid account name"},
         BadNames{"same", "mysql-9.7", {"a", "a", "%"}, "cannot be both"},
-        BadNames{"network", "mysql-9.7", {"a", "b", "%'; DROP"}, "is not a valid host pattern"},
+        BadNames{"network", "mysql-9.7", {"a", "b", "%'; DROP"}, "is not a valid host"},
         BadNames{"long_for_56", "mysql-5.6", {"seventeen_letters", "b", "%"}, "16 characters"},
         BadNames{
             "long", "mysql-9.7", {"thirtythree_letters_are_too_many_", "b", "%"}, "32 characters"}),

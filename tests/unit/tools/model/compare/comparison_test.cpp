@@ -11,6 +11,24 @@ namespace {
 const StoredTable two_part_key{
     .name = {"shop", "lines"}, .engine = "InnoDB", .key = {{"a", "int"}, {"b", "int"}}};
 
+TEST(TheTablesInDoubt, AreThoseThatDifferedOrThatACrashCanHaveChanged)
+{
+    const StoredTable visits{.name = {"shop", "visits"}, .engine = "MyISAM"};
+    TablesInDoubt after_crash;
+    after_crash.add(std::nullopt, UncheckedTables{1, {"shop.other"}});
+    EXPECT_TRUE(after_crash.has(visits));
+    EXPECT_FALSE(after_crash.has(two_part_key));
+    after_crash.add(std::nullopt, UncheckedTables{1, {}, true});
+    EXPECT_TRUE(after_crash.has(two_part_key)) << "the commits were not synced";
+
+    TablesInDoubt differed;
+    differed.add(LastComparison{1, "M1", DataResult::differs, {"shop.lines"}}, std::nullopt);
+    EXPECT_TRUE(differed.has(two_part_key));
+    EXPECT_FALSE(differed.has(visits));
+    differed.add(LastComparison{1, "M1", DataResult::differs, {}, true}, std::nullopt);
+    EXPECT_TRUE(differed.has(visits)) << "the record does not name all that differed";
+}
+
 TEST(ARangeOfKeys, IsSpelledOutForTheIndex)
 {
     EXPECT_EQ(
