@@ -187,6 +187,17 @@ struct OutsideComparison {
     }
 
     /// The cluster would restart all servers, and find them at neither place.
+    /// Version 0.6.0 has written that line for two hosts, without being asked.
+    void question_durability()
+    {
+        if (config.top.text("durability") == "available") {
+            difference.notes.emplace_back(
+                "stays: durability available, with which a failover can lose the last commits; to "
+                "lose none, write \"durability lossless\" into cluster.conf, and for two hosts "
+                "\"without_replica continue\"");
+        }
+    }
+
     void compare_places(const model::ResourceDefinition& database)
     {
         const auto& host = config.hosts.front();
@@ -311,6 +322,7 @@ void add_manual_steps(
         outside.compare_voter(configuration);
     }
     outside.compare_watchdog(host, configuration.properties);
+    outside.question_durability();
     outside.compare_places(*database);
     outside.compare_accounts(host.read(outside.running.credentials).value_or(""));
     outside.compare_logins(host);
