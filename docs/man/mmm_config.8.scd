@@ -87,8 +87,8 @@ that everybody may read or write are refused.
 		*--max-silence*; with a new cluster's 3 it is 5, or 15 with a quorum device.
 
 	*--durability* lossless|available
-		As the parameter of *ocf_mmm_mysql*(7). Default: lossless with three hosts or more; with two and a third
-		vote lossless and without_replica continue; otherwise available.
+		As the parameter of *ocf_mmm_mysql*(7). Default: the value in the file that is replaced, or else
+		lossless; two hosts also get without_replica continue. Two hosts without GTIDs have no default.
 
 	*--rebuild* manual|auto
 		auto: the cluster itself gives a broken replica new data, when that is safe. Default: manual.

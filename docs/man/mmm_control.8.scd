@@ -129,11 +129,12 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 *quarantine --end* [*--json*] _host_
 	On a quarantined host, while there is no writer: ends the quarantine, so that it may be promoted.
 
-*compare* [*--json*] [*--tables* _list_] [*--login* _file_] [_host_...]
+*compare* [*--json*] [*--auto*] [*--tables* _list_] [*--login* _file_] [_host_...]
 	Compares the data of these hosts, or of all replicas, with the writer's, while clients write. A standby
 	cluster is compared with its source. No data is changed. _list_ names schemas (db) and tables (db.table),
 	separated by commas. The rows are read with the account in the group [client] of _file_, or else with the
-	agent's.
+	agent's. *--auto* is how the cluster compares a host whose data is in doubt: it reads only the tables in
+	doubt, with pauses.
 
 *report* [*--hours* _n_] [*--json*] [_file_]
 	Writes a tar archive for a bug report: versions, configuration, states, history, the preflight, and
