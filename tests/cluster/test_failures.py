@@ -38,9 +38,10 @@ class Failures(ClusterTest):
         self.assert_nothing_lost(run)
 
 
-@pytest.mark.lab("default")
 class Divergence(ClusterTest):
     """What ended with lost or stranded writes in MMM's days."""
+
+    lab_arguments = ("--durability", "available")
 
     def test_transactions_only_the_old_writer_has_are_kept_apart(self):
         writer, other = self.masters()

@@ -271,7 +271,7 @@ class MoreOfLossless(Forecasts):
 
 @in_the_long_run
 class Available(Forecasts):
-    lab_arguments = STEADY
+    lab_arguments = ("--durability", "available", *STEADY)
 
     def test_the_writer_of_a_healthy_cluster(self):
         self.holds("survives", self.first, says='"proof": "has_gaps"')

@@ -7,7 +7,7 @@ import subprocess
 import time
 import unittest
 
-from support.chores import LOGIN, MYSQL, ChoreTest
+from support.chores import AVAILABLE, LOGIN, MYSQL, ChoreTest
 from support.cluster import PROGRAM, lab
 from support.every_type import COLUMNS, LAX, TYPED_JSON, TYPES, kinds_row
 from support.restores import in_the_long_run
@@ -54,6 +54,8 @@ CASES = (
 
 
 class AQuarantinedHost(ChoreTest):
+    lab_arguments = AVAILABLE
+
     def setUp(self):
         type(self).broken = True  # each test leaves a host apart
         super().setUp()
@@ -169,7 +171,7 @@ class AQuarantinedHost(ChoreTest):
 
 @in_the_long_run
 class AQuarantinedHostOfMysql(AQuarantinedHost):
-    lab_arguments = MYSQL
+    lab_arguments = (*AVAILABLE, *MYSQL)
 
     def test_carries_over_dates_and_decimals_in_json(self):
         self.sql("M1", "CREATE TABLE app.documents (id INT PRIMARY KEY, document JSON)")

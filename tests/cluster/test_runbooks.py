@@ -145,8 +145,10 @@ class TheRunbooks(Runbooks):
 
     def lab_strand_a_transaction_on_M1(self):
         self.sql("M1", "CREATE OR REPLACE TABLE app.stranded (id INT PRIMARY KEY)")
+        self.run_on("M1", "pcs", "resource", "update", "mysql", "durability=available")
         self.wait("settled")
         self.strand("INSERT INTO app.stranded VALUES (42)")
+        self.run_on("M2", "pcs", "resource", "update", "mysql", "durability=lossless")
         self.write_login("M1")
 
     def test_total_power_loss(self):

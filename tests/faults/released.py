@@ -10,7 +10,7 @@ from faults.scenario import BOTH, scenario
 from mmmlab.dialect import servers_directory
 from support.stage import REPOSITORY, STAGE
 
-RELEASE = "06164c8"
+RELEASE = "6a31ed8"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 

@@ -24,7 +24,7 @@ def compare_after_ring_writes(scene):
         scene.run_on(node, "crm_attribute", "--node", node, "--name", "mmm-compared-mysql", "--delete")
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, lab=AVAILABLE, longest=10)
 def a_write_on_the_other_master_undoes_a_commit(scene):
     """A DBA corrects a row on the read-only master while the application changes it. status names host and table, until
     compare finds the hosts equal."""

@@ -13,6 +13,7 @@ from support.waiting import patient
 DESCRIPTION = "/etc/mmm-ha/cluster.conf"
 LOGIN = "/run/app.cnf"
 MYSQL = ("--server", "mysql-8.0")
+AVAILABLE = ("--durability", "available")
 
 
 def without_host(description, name, reader):
@@ -78,7 +79,7 @@ class ChoreTest(ClusterTest):
         self.put(node, LOGIN, f"[client]\nuser = app\npassword = \"{self.passwords()['app']}\"\n")
 
     def lose_with_the_writer(self, statements):
-        """The writer M1 commits these alone and dies. M2 takes over."""
+        """The writer M1 commits these alone, which needs durability=available, and dies. M2 takes over."""
         self.cut_replication("M1", "M2", "slave1")
         self.sql("M1", statements)
         if "MariaDB" in self.sql("M1", "SELECT VERSION()"):

@@ -198,7 +198,9 @@ class Host:
         shutil.chown(self.path("tmp"), "mysql", "mysql")
         self.configure()
         self.write("credentials.cnf", "".join(f"[{u}]\npassword={p}\n" for u, p in PASSWORDS.items()), 0o600)
+        # Most hosts here have no replica, and no cluster that keeps a record. Tests of lossless ask for it.
         self.parameters = {
+            "durability": "available",
             "binary": SERVER, "config": self.path("my.cnf"), "datadir": self.path("data"), "masters": masters,
             "credentials": self.path("credentials.cnf"),
             "host_map": ";".join(f"{host}:{address}" for host, address in ADDRESSES.items())}

@@ -27,7 +27,7 @@ def test_the_shown_cluster_conf_is_what_the_command_writes(tmp_path):
     stage.run([stage.path("usr/sbin/mmm_config"), "new", *options, "--output", str(tmp_path / "cluster.conf")])
     written = re.sub(r"#.*|mysql_\w+ .*", "", (tmp_path / "cluster.conf").read_text())  # the paths are this machine's
     shown = re.search(r"<!-- tested: cluster.conf -->\n```\n(.*?)```", page, re.DOTALL)[1]
-    assert shown.split() == re.sub(r"password +\S+", "password ...", written).split()
+    assert shown.split() == re.sub(r"(password|secret) +\S+", r"\1 ...", written).split()
 
 
 class TheDocumentedCommands(unittest.TestCase):

@@ -160,7 +160,7 @@ class AProbe(OneHost):
         for _ in range(2):
             self.probe(self.host, PROMOTED)
         self.assertFalse(self.read_only())
-        self.assertEqual(self.host.cluster_calls(), [])
+        self.assertEqual([call for call in self.host.cluster_calls() if "--query" not in call], [])
         self.assertEqual(self.host.state(), {})
 
     def test_finds_a_server_without_a_pid_file(self):

@@ -40,7 +40,7 @@ def maintenance_on_the_other_master_then_the_writer_dies(scene):
     assert not scene.notes, "a host was kept apart"
 
 
-@scenario(moves=0, longest=4)
+@scenario(moves=0, lab=AVAILABLE, longest=4)
 def rows_of_the_other_master_reach_the_writer_late(scene):
     """An administrator writes on the other master, and the writer cannot apply that yet: a backup there locks the table. They
     are on their way, so nobody is kept apart for them."""
