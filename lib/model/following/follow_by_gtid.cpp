@@ -343,11 +343,13 @@ Plan plan_turn(const HostFacts& self, const HostFacts& next)
         return {};
     }
     const auto move = move_of_receiver(self, next);
-    return {
-        move ? std::vector{*move}
-             : std::vector<Step>{StopReplication{}, ReplicateFrom{next.name, next.address}},
-        {cat(next.name, " has all transactions of ", self.name)},
-        {}};
+    // A former writer's SQL thread would wait for the replicas that have just left it.
+    return as_a_replica(
+        {move ? std::vector{*move}
+              : std::vector<Step>{StopReplication{}, ReplicateFrom{next.name, next.address}},
+         {cat(next.name, " has all transactions of ", self.name)},
+         {}},
+        ours);
 }
 
 Plan plan_ring(

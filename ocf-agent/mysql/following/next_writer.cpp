@@ -107,6 +107,7 @@ void stop_receiving(
         }
     }));
     if (stop_replica(**server, Threads::receiver) &&
+        read_agent_state(settings.resource).host.state != model::HostState::admin_offline &&
         (facts->link->has_limit ||
          !contains(call.environment.lists.demote, call.environment.node))) {
         turn_early(call, settings, **server, *facts, next_writer);

@@ -79,8 +79,11 @@ TEST(ARingWithoutALimit, IsStoppedIfTheOtherMasterCannotBeAsked)
 
 TEST(AFormerWriter, FollowsTheNextOneWithoutTheLimit)
 {
-    const auto former = limited(Host("m1").has("0-1-100").follows("m2"));
-    EXPECT_EQ(limit_in(plan_turn(former, other_master())), "");
+    auto former = limited(Host("m1").has("0-1-100").follows("m2"));
+    former.facts->semi_sync.source_enabled = true;
+    const auto plan = plan_turn(former, other_master());
+    EXPECT_EQ(limit_in(plan), "");
+    EXPECT_EQ(plan.steps.front(), Step(StopAcknowledgement{}));
 }
 
 } // namespace
