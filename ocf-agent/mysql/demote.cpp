@@ -86,7 +86,8 @@ Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, 
 /// transaction leaves the term as unsure as one whose commits never waited.
 void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_seen_it)
 {
-    const auto own = read_host_notes(settings.resource).value_or({}).term;
+    const auto notes = read_host_notes(settings.resource).value_or({});
+    const auto& own = notes.term;
     const auto files = files_of(own.log);
     if (!read_agent_state(settings.resource).role.is_closing || !own.record ||
         !model::needs_proof(settings.durability) || files.empty() ||
@@ -98,7 +99,7 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
     look_into(files.back(), [&](const model::LogBytes& bytes) {
         const auto found = model::last_transaction(bytes);
         last = found.value_or({});
-        tells = found && (!last.empty() || !own.record->opened.empty());
+        tells = found && (!last.empty() || notes.has_gtids());
     });
     log::warning("the writer's server was shut down outside the cluster; next time let the cluster "
                  "stop it (pcs node standby)");
