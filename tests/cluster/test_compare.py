@@ -74,7 +74,7 @@ class TheHostsData(ChoreTest):
                          [("kinds", [("changed", f"id={2 * row}", f"id={2 * row}", 1) for _, row in changed])])
         self.sql(self.main, "DELETE FROM app.kinds WHERE id >= 100")
 
-    def test_that_differs_is_named_and_is_the_last_choice(self):
+    def test_that_differs_is_named_and_is_not_promoted(self):
         last_bit = "UPDATE app.kinds SET c31 = {}, c20 = c20 WHERE id = 1"
         self.behind_the_back(self.spare, f"""{last_bit.format(1234567.75)}; CREATE TABLE app.aside AS SELECT * FROM app.by_bytes WHERE v IN (7, 14, 21);
             DELETE FROM app.by_bytes WHERE v IN (7, 14, 21); INSERT INTO app.keyless VALUES (1), (1); CREATE INDEX more ON app.parts (v)""")
@@ -89,11 +89,11 @@ class TheHostsData(ChoreTest):
         self.wait_for("the lowest score", lambda: self.attribute(self.spare, "master-mysql") == "51")
         self.assertIn(f"# Warning: host {self.spare}: its data differs from {self.main} in app.aside", self.show())
         self.assertIn(f'host="{self.spare}",result="differs"', self.run_on("M1", "mmm_metrics"))
-        self.assertIn("its data differs", self.control("M1", "move_role", "writer", self.spare))
+        self.assertIn("state AWAITING_RECOVERY", self.control("M1", "move_role", "writer", self.spare))
 
         self.behind_the_back(self.spare, last_bit.format(1234567.875))
         self.assertEqual(self.compare("--tables", "app.kinds", self.spare)["result"], "equal")
-        self.assertRegex(self.control("M1", "why", self.spare), r"in app.aside, app.parts, app.by_bytes, app.keyless \(.*last choice")
+        self.assertRegex(self.control("M1", "why", self.spare), r"in app.aside, app.parts, app.by_bytes, app.keyless \(.*is not promoted")
         self.behind_the_back(self.spare, """INSERT INTO app.by_bytes SELECT * FROM app.aside; DROP TABLE app.aside; DROP INDEX more ON app.parts;
             DELETE FROM app.keyless WHERE v = 1 LIMIT 2""")
         self.assert_equal()
