@@ -71,19 +71,25 @@ Result<> check_source_addresses(const AccountLook& look, const std::vector<std::
     return {};
 }
 
-/// A server without skip_name_resolve shows its clients by name.
-std::string address_of_client(const AccountLook& look, const std::string& shown)
+/// A server without skip_name_resolve shows its clients by name, and a name can have several
+/// addresses.
+std::string address_of_client(
+    const AccountLook& look, const std::string& shown, const std::vector<std::string>& members)
 {
     auto client = shown.substr(0, shown.rfind(':'));
     if (net::parse_ip_address(client)) {
         return as_account_host(client);
     }
     const auto found = split(look.host.run({"getent", "ahosts", "--", client}).value_or(""));
+    if (const auto own = std::ranges::find_first_of(found, members); own != found.end()) {
+        return *own;
+    }
     return found.empty() ? client : as_account_host(found.front());
 }
 
 /// On all hosts: a replica of the writer's address comes to this server after the next failover.
-Result<std::vector<AccountSession>> find_sessions(const AccountLook& look)
+Result<std::vector<AccountSession>>
+find_sessions(const AccountLook& look, const std::vector<std::string>& members)
 {
     const auto statement =
         cat("SELECT USER, HOST FROM information_schema.PROCESSLIST WHERE HOST LIKE '%:%' AND HOST "
@@ -102,7 +108,8 @@ Result<std::vector<AccountSession>> find_sessions(const AccountLook& look)
         RETURN_IF_ERROR(answer);
         for (const auto& line : split(*answer, "\n")) {
             if (const auto cells = split(line, "\t"); cells.size() == 2) {
-                sessions.push_back({cells[0], address_of_client(look, cells[1]), server.name()});
+                sessions.push_back(
+                    {cells[0], address_of_client(look, cells[1], members), server.name()});
             }
         }
     }
@@ -186,7 +193,7 @@ find_account_use(const AccountLook& look, const std::vector<std::string>& accoun
     if (accounts_to_drop(look.config, use, accounts).empty()) {
         return use;
     }
-    auto sessions = find_sessions(look);
+    auto sessions = find_sessions(look, member_addresses(look.config, use));
     auto definers = find_definers(look);
     RETURN_IF_ERROR(sessions);
     RETURN_IF_ERROR(definers);
