@@ -149,7 +149,7 @@ class TheReadOnlyMaster(SafeDefaults):
         self.sql(writer, "CREATE TABLE app.accounts (id INT PRIMARY KEY, balance INT, note CHAR(9)); "
                          "INSERT INTO app.accounts VALUES (1, 0, 'new')")
         self.wait_for_rows(other, "SELECT balance FROM app.accounts", "0")
-        self.sql(other, "FLUSH PRIVILEGES; ANALYZE TABLE app.accounts")
+        self.sql(other, "CREATE USER reports; FLUSH PRIVILEGES; ANALYZE TABLE app.accounts")
         self.wait_for("the maintenance on the slave", lambda: len(
             {self.sql(node, "SELECT @@gtid_binlog_pos") for node in NODES}) == 1, 60)
         self.wait_until_whole()

@@ -237,12 +237,15 @@ Result<std::vector<model::OwnWrite>> read_writes_of(
 {
     const auto deadline =
         call.deadline.within(std::min(own_log_reading_limit, call.environment.timeout / 3));
+    // A ring with a limit brings a master's new accounts to all hosts, like its other harmless
+    // writes.
+    const bool would_differ = contains(settings.masters, self.name) &&
+                              !model::needs_ring_limit(*self.facts, settings.durability);
     return OwnLog(
                server,
                identity,
                known,
-               contains(settings.masters, self.name) ? model::SystemTables::matter
-                                                     : model::SystemTables::are_its_own_affair,
+               would_differ ? model::SystemTables::matter : model::SystemTables::are_its_own_affair,
                deadline)
         .read(self.facts->executed.written_by(identity).count_beyond(known));
 }

@@ -27,7 +27,8 @@ def both_are_back(scene):
     scene.wait_back(scene.writer_)
     scene.wait_back(scene.other)
     scene.sql(scene.writer(), "DROP TABLE app.by_hand")
-    compare_after_ring_writes(scene)
+    if scene.other not in scene.kept_apart:  # else the master is quarantined, and its rows have reached nobody
+        compare_after_ring_writes(scene)
 
 
 @scenario(moves=range(0, 3), servers=BOTH, longest=30, two_by_hand=True)
