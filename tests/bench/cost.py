@@ -80,7 +80,15 @@ class Profiles:
         for name, switch in random.sample([(PLAIN, 0), ("bare semi-sync", 1)], 2):
             with self.setting([self._writer], self._switch, switch):
                 yield name
+        self._encrypt(0)
+        yield "bare semi-sync without TLS"
+        self._encrypt(1)
         self._pcs("property", "set", "maintenance-mode=false")
+
+    def _encrypt(self, switch):
+        for node in set(self._site.nodes) - {self._writer}:
+            self._site.sql(node, f"STOP SLAVE; CHANGE MASTER TO MASTER_SSL = {switch}, MASTER_SSL_VERIFY_SERVER_CERT = {switch}; "
+                                 "START SLAVE")
 
     def _available(self):
         self._use("available", "1000")

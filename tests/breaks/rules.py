@@ -33,7 +33,7 @@ BREAKS = (
           (never(PROMOTION + "proof.cpp", "view.rules.has_inherited_data"),)),
     Break("rows-in-doubt", "A master whose rows differ, or may differ after a crash, is not promoted.",
           "model_promotion_test.",
-          ((PROMOTION + "proof.cpp", "if (auto gap = gap_of_rows(view))", "if (auto gap = gap_of_rows(view); false)"),)),
+          ((PROMOTION + "proof.cpp", "gap = gap_of_rows(view))", "gap = gap_of_rows(view); false)"),)),
     Break("local-writes", "A master that somebody has written to while it was read-only is not promoted.",
           "model_promotion_test.",
           (never(PROMOTION + "proof.cpp", "!view.rules.local_writes.empty()"),)),

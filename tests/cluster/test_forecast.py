@@ -10,10 +10,10 @@ import re
 import secrets
 import time
 
-from faults.outsider import outsider, password
+from faults.outsider import outsider
 from faults.promise import acknowledging_replicas, becomes_a_bystander, change_link
 from faults.scene import Scene
-from support.cluster import WRITER_IP, ClusterTest, LabError
+from support.cluster import ClusterTest, LabError
 from support.restores import in_the_long_run
 from support.waiting import patient
 
@@ -261,10 +261,7 @@ class MoreOfLossless(Forecasts):
 
     def test_the_writer_while_a_stranger_acknowledges(self):
         with outsider(self.scene) as stranger:
-            log, position = self.sql(self.first, "SHOW MASTER STATUS").split()[:2]
-            stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
-                         f"MASTER_PASSWORD='{password(self.scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
-                         f"{'MASTER_USE_GTID=no' if self.scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+            stranger.receive_from(self.first)
             self.undo(lambda: stranger.sql("STOP REPLICA"))
             self.holds("stops", self.first, says="a replica outside the cluster")
 

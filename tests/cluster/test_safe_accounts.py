@@ -23,7 +23,8 @@ while wire in select.select([wire, sys.stdin], [], [])[0]:
     seen += wire.recv(65536)
 print(*(word for word in sys.argv[1:] if word.encode() in seen))
 """
-OWN_CERTIFICATE = r"""cd /etc/mysql; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout key.pem -out cert.pem 2>&1
+OWN_CERTIFICATE = r"""cd /etc/mysql
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=db -keyout key.pem -out cert.pem 2>&1
 chown mysql key.pem cert.pem
 printf '[mysqld]\nssl_cert=%s/cert.pem\nssl_key=%s/key.pem\n' $PWD $PWD >"$(dirname */zz-mmm.cnf)/y-tls.cnf"
 mmm_config host --yes"""
@@ -40,7 +41,8 @@ class MariaDB1011(ClusterTest):
         program = ("import sys, pymysql; pymysql.connect(host=sys.argv[1], user=sys.argv[2], password=sys.argv[3], "
                    "ssl={'cipher': 'DEFAULT'} if sys.argv[5] else None).cursor().execute(sys.argv[4])")
         has_tls = self.sql("M1", "SELECT @@ssl_cert") != "NULL"
-        return ["client", "--", "/usr/bin/python3", "-c", program, WRITER_IP, user, self.password(user), statement, "1" * has_tls]
+        return ["client", "--", "/usr/bin/python3", "-c", program, WRITER_IP, user, self.password(user),
+                statement, "1" * has_tls]
 
     def assert_strangers_are_refused(self):
         for user in ("mmm_replication", "mmm_agent"):
@@ -59,7 +61,8 @@ class MariaDB1011(ClusterTest):
             self.assertEqual(listener.stdout.readline(), "listening\n")
             self.run_on(writer, "ping", "-c1", "-p", b"planted".hex(), ADDRESSES["slave1"])
             self.sql(writer, f"CREATE USER shop IDENTIFIED BY '{words[1]}'; DROP USER shop; "
-                             f"CREATE TABLE app.notes (id INT PRIMARY KEY, note TEXT); INSERT INTO app.notes VALUES (1, '{words[0]}')")
+                             f"CREATE TABLE app.notes (id INT PRIMARY KEY, note TEXT); "
+                             f"INSERT INTO app.notes VALUES (1, '{words[0]}')")
             self.wait_for("the row", lambda: self.sql("slave1", "SHOW TABLES IN app LIKE 'notes'") and
                           self.sql("slave1", "SELECT note FROM app.notes"))
             self.run_on(writer, "crm_resource", "--resource", "mysql", "--validate=10")
@@ -84,9 +87,11 @@ class MariaDB1011(ClusterTest):
     def test_an_account_for_the_network_goes_once_no_stranger_uses_it(self):
         account = "mmm_replication@'192.168.0.%'"
         self.sql(self.writer(), f"CREATE USER {account} IDENTIFIED BY '{self.password('mmm_replication')}'")
-        with subprocess.Popen([PROGRAM, *self.stranger("mmm_replication", "DO SLEEP(300)")], stderr=subprocess.DEVNULL) as stranger:
+        login = [PROGRAM, *self.stranger("mmm_replication", "DO SLEEP(300)")]
+        with subprocess.Popen(login, stderr=subprocess.DEVNULL) as stranger:
             session = self.wait_for("the stranger", lambda: self.sql(
-                self.writer(), f"SELECT ID FROM information_schema.PROCESSLIST WHERE HOST LIKE '{CLIENT_IP}:%' AND INFO LIKE 'DO SL%'"))
+                self.writer(), "SELECT ID FROM information_schema.PROCESSLIST "
+                               f"WHERE HOST LIKE '{CLIENT_IP}:%' AND INFO LIKE 'DO SL%'"))
             with self.assertRaisesRegex(LabError, f"{CLIENT_IP} is logged in as mmm_replication on {self.writer()}"):
                 self.run_on("slave1", "mmm_config", "host", "--yes")
             self.sql(self.writer(), f"KILL {session}")
@@ -98,9 +103,10 @@ class MariaDB1011(ClusterTest):
     def test_a_server_without_the_clusters_certificate_is_not_believed(self):
         """Its host does not tell of the change, as somebody in the middle would not."""
         type(self).broken = True
-        self.run_on("slave1", "sh", "-ec", "cd /etc/mysql/mmm-ha; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.pem -out new "
-                                           f"-subj /CN={ADDRESSES['slave1']} -addext subjectAltName=IP:{ADDRESSES['slave1']} 2>&1; "
-                                           "cat new >>server.pem")
+        self.run_on("slave1", "sh", "-ec",
+                    "cd /etc/mysql/mmm-ha; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.pem -out new "
+                    f"-subj /CN={ADDRESSES['slave1']} -addext subjectAltName=IP:{ADDRESSES['slave1']} 2>&1; "
+                    "cat new >>server.pem")
         self.sql("slave1", "FLUSH LOCAL SSL" if "MariaDB" in self.sql("slave1", "SELECT VERSION()") else
                  "SET GLOBAL super_read_only = 0; ALTER INSTANCE RELOAD TLS; SET GLOBAL super_read_only = 1")
         self.wait_for("a finding", lambda: re.search("login to slave1.*has shown a certificate of the cluster before",
@@ -125,9 +131,9 @@ class MySQL80(MariaDB1011):
     lab_arguments = (*MariaDB1011.lab_arguments, "--server", "mysql-8.0")
 
     def test_a_client_goes_on_verifying_by_the_servers_own_authority(self):
-        cipher = self.run_on("M1", "mysql", "--no-defaults", "--host", ADDRESSES["M1"], "--ssl-mode=VERIFY_CA", "--batch",
-                             "--ssl-ca=/var/lib/mysql/ca.pem", "--user=mmm_agent", f"--password={self.password('mmm_agent')}",
-                             "--execute=SELECT @@ssl_cert")
+        cipher = self.run_on("M1", "mysql", "--no-defaults", "--host", ADDRESSES["M1"], "--ssl-mode=VERIFY_CA",
+                             "--batch", "--ssl-ca=/var/lib/mysql/ca.pem", "--user=mmm_agent",
+                             f"--password={self.password('mmm_agent')}", "--execute=SELECT @@ssl_cert")
         self.assertIn("/etc/mysql/mmm-ha/server.pem", cipher)
 
 
@@ -135,7 +141,8 @@ class AThirdVote(ClusterTest):
     lab_arguments = ("--no-configure", "--nodes", "M1,M2", "--third-vote", "voter")
 
     def test_keeps_no_secret_of_the_database(self):
-        secrets = re.findall(r"(?:agent_password|replication_password|tls_secret) +(\S+)", self.run_on("M1", "cat", DESCRIPTION))
+        secrets = re.findall(r"(?:agent_password|replication_password|tls_secret) +(\S+)",
+                             self.run_on("M1", "cat", DESCRIPTION))
         kept = self.run_on("arbiter", "sh", "-c", "cat /etc/mmm-ha/*")
         self.assertEqual([secret in kept for secret in secrets], [False] * 3)
         self.assertNotIn("take the passwords", self.run_on("arbiter", "mmm_config", "host", "--dry-run"))

@@ -34,7 +34,8 @@ for number in itertools.count(1):
 REMOVE_ALL_ATTRIBUTES = """cd /run; cibadmin --query >old.xml; cp old.xml new.xml
 CIB_file=new.xml cibadmin --force --delete-all --xpath '//nodes/node/instance_attributes'
 crm_diff --no-version -o old.xml -n new.xml | cibadmin --patch --xml-pipe"""
-AS_ADMINISTRATOR = "SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */; {}; SET sql_log_bin = 1 /*!50708 , GLOBAL super_read_only = 1 */"
+AS_ADMINISTRATOR = ("SET sql_log_bin = 0 /*!50708 , GLOBAL super_read_only = 0 */; {}; "
+                    "SET sql_log_bin = 1 /*!50708 , GLOBAL super_read_only = 1 */")
 
 
 class SafeDefaults(ChoreTest):
@@ -82,7 +83,8 @@ class ThreeHosts(SafeDefaults):
         writer, other = self.masters()
         self.sql(writer, "DROP TABLE IF EXISTS app.orders; CREATE TABLE app.orders (id INT PRIMARY KEY)")
         self.lab("fencing", "4")
-        argv = [PROGRAM, "exec", writer, "--", "/usr/bin/python3", "-c", APPLICATION, place, user, self.passwords()[user]]
+        argv = [PROGRAM, "exec", writer, "--", "/usr/bin/python3", "-c", APPLICATION,
+                place, user, self.passwords()[user]]
         with subprocess.Popen(argv, text=True, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as application:
             confirmed = {application.stdout.readline().strip()}
             self.lab("net", writer, "cut")
@@ -118,7 +120,8 @@ class ThreeHosts(SafeDefaults):
         self.sql(writer, "CREATE TABLE app.visits (id INT PRIMARY KEY, page CHAR(9)) ENGINE=MyISAM")
         self.wait_for_rows(other, count, "0")
         self.lab("mysqld", other, "kill")
-        self.wait_for("the cluster's own comparison", lambda: "the comparison has ended with status" in self.lab("logs", other), 90)
+        self.wait_for("the cluster's own comparison",
+                      lambda: "the comparison has ended with status" in self.lab("logs", other), 90)
         self.wait_until_whole()
 
         self.run_on(other, "sync", "--file-system", "/var/lib/mysql")
@@ -193,7 +196,7 @@ class AnUpgradeOfThreeHosts(SafeDefaults):
             super().setUp()
 
     def commits_wait_for_ever(self):
-        variable = "SHOW GLOBAL VARIABLES WHERE variable_name IN ('rpl_semi_sync_master_timeout', 'rpl_semi_sync_source_timeout')"
+        variable = "SHOW GLOBAL VARIABLES WHERE variable_name RLIKE 'semi_sync_(master|source)_timeout'"
         return int(self.sql(self.writer(), variable).split()[1]) > 1000
 
     def test_makes_a_resource_without_the_parameter_lossless_and_stops_no_write(self):
@@ -217,7 +220,8 @@ class AnUpgradeOfThreeHosts(SafeDefaults):
             self.wait_for_writes(run, time.time())
             self.wait_until_whole()
             self.wait_until_durability_is("lossless")
-            self.wait_for("a promise of no loss", lambda: "could be lost: nothing" in self.control(other, "plan", "lose", writer), 60)
+            self.wait_for("a promise of no loss",
+                          lambda: "could be lost: nothing" in self.control(other, "plan", "lose", writer), 60)
             self.lab("power", writer, "off")
             self.wait(f"writer={other}")
             self.wait_for_writes(run, time.time())

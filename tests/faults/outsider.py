@@ -5,6 +5,7 @@ import contextlib
 import json
 
 from faults.scene import LabError
+from support.lab_cluster import WRITER_IP
 
 FOLDER = "/var/lib/outsider"
 COMMON = (f"--no-defaults --user=mysql --datadir={FOLDER}/data --tmpdir={FOLDER} --innodb-buffer-pool-size=16M "
@@ -37,6 +38,16 @@ class Outsider:
 
     def address(self):
         return self.shell("hostname -I").split()[0]
+
+    def receive_from(self, writer):
+        """With an account of its own, since the cluster's work only from its hosts."""
+        account = f"outsider@'{self.address()}'"
+        self.scene.sql(writer, f"CREATE USER IF NOT EXISTS {account} IDENTIFIED BY 'Outside-1'; "
+                               f"GRANT REPLICATION SLAVE ON *.* TO {account}")
+        log, position = self.scene.sql(writer, "SHOW MASTER STATUS").split()[:2]
+        self.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='outsider', MASTER_PASSWORD='Outside-1', "
+                 f"MASTER_LOG_FILE='{log}', MASTER_LOG_POS={position}, "
+                 f"{'MASTER_USE_GTID=no' if self.scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
 
 
 @contextlib.contextmanager

@@ -9,7 +9,7 @@ import re
 import time
 
 from faults.host import switch_on
-from faults.outsider import outsider, password
+from faults.outsider import outsider
 from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, scenario
 from faults.scene import LabError
 from support.lab_cluster import PROGRAM, WRITER_IP
@@ -65,10 +65,7 @@ def commits_wait(scene):
 
 def let_acknowledge(scene, stranger, members):
     """`members` hosts of the cluster acknowledge already."""
-    log, position = scene.sql(scene.writer_, "SHOW MASTER STATUS").split()[:2]
-    stranger.sql(f"CHANGE MASTER TO MASTER_HOST='{WRITER_IP}', MASTER_USER='mmm_replication', MASTER_LOG_FILE='{log}', "
-                 f"MASTER_PASSWORD='{password(scene, 'mmm_replication')}', MASTER_LOG_POS={position}, "
-                 f"{'MASTER_USE_GTID=no' if scene.is_mariadb else 'MASTER_SSL=1'}; START REPLICA IO_THREAD")
+    stranger.receive_from(scene.writer_)
     scene.wait_for(lambda: f"one more replica that acknowledges: {stranger.sql('SHOW REPLICA STATUS')}",
                    lambda: acknowledging_replicas(scene) == members + 1, 20)
 

@@ -28,6 +28,8 @@ PARTS = (
     "cluster/test_readers.Readers.test_leave_a_replica_that_does_not_apply",  # addresses
     "cluster/test_walk.TheWalk.*",  # mmm_control
     "cluster/test_full_load.FullLoad.test_the_next_writer_lacks_only_the_last_commits",  # the servers' settings
+    "cluster/test_safe_defaults.TheReadOnlyMaster.*",  # the ring
+    "cluster/test_safe_accounts.MariaDB1011.test_replication_is_encrypted_*",  # certificates
 )
 FAILOVERS = (
     "faults/switchovers-cost-no-request.mariadb-10.11",

@@ -75,7 +75,8 @@ STEPS = (
     Step("risky_setting", "mysql -e 'CREATE TABLE app.`old-words` (id INT PRIMARY KEY) ENGINE=MyISAM'; "
          "pcs resource update shop lease=22", "ALTER", on="$writer"),
     # The mark that a take-over leaves on a replica.
-    Step("data_unchecked", 'pcs node attribute $slave "mmm-compared-shop=at=1;with=$writer;result=incomplete;inherited=1"',
+    Step("data_unchecked",
+         'pcs node attribute $slave "mmm-compared-shop=at=1;with=$writer;result=incomplete;inherited=1"',
          "mmm_control"),
     Step("data_differs", UNLOGGED.format("DELETE FROM app.stock") + "; mmm_control compare $slave || true",
          "mmm_clone"),

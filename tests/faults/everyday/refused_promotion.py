@@ -25,6 +25,8 @@ def written_to_by_hand(scene, node):
 def both_are_back(scene):
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
+    if scene.is_mariadb and scene.writer() != scene.other:  # the writer takes none of its rows
+        scene.wait_for("the quarantine", lambda: scene.verdict_on(scene.other) == "AWAITING_RECOVERY", 60)
     scene.wait_back(scene.other)
     scene.sql(scene.writer(), "DROP TABLE app.by_hand")
     if scene.other not in scene.kept_apart:  # else the master is quarantined, and its rows have reached nobody

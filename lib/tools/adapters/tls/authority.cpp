@@ -15,6 +15,7 @@
 
 #include <array>
 #include <cstdint>
+#include <ctime>
 #include <utility>
 
 namespace mmm::tls {
