@@ -246,8 +246,9 @@ def configuration_management_drops_attributes(scene):
 
     behind_the_log("DELETE FROM app.prices")
     scene.control("set_online", "slave1")
-    scene.wait_until_whole()
+    scene.wait(f"replicates=slave1:{writer}")
     scene.run_on(writer, "mmm_control", "--strict", "compare")
+    scene.wait_until_whole()
     scene.power(writer, "off")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
