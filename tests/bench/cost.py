@@ -87,8 +87,8 @@ class Profiles:
 
     def _encrypt(self, switch):
         for node in set(self._site.nodes) - {self._writer}:
-            self._site.sql(node, f"STOP SLAVE; CHANGE MASTER TO MASTER_SSL = {switch}, MASTER_SSL_VERIFY_SERVER_CERT = {switch}; "
-                                 "START SLAVE")
+            self._site.sql(node, f"STOP SLAVE; CHANGE MASTER TO MASTER_SSL = {switch}, "
+                                 f"MASTER_SSL_VERIFY_SERVER_CERT = {switch}; START SLAVE")
 
     def _available(self):
         self._use("available", "1000")
