@@ -11,7 +11,7 @@ from unittest import mock
 
 import packages
 import root
-from faults.released import RELEASE, released_stage
+from faults.released import released_stage
 from root import run
 from support import lab_cluster
 from support.lab_cluster import NODES, LabCluster, Writes
@@ -48,7 +48,7 @@ class EarlierLab(LabCluster):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
-    release, version = RELEASE, "0.5.0"
+    release, version = "06164c8", "0.5.0"  # apt upgrades only to a higher version
     has_archive = has_description = True
 
     @classmethod
