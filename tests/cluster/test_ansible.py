@@ -100,6 +100,8 @@ class BareHosts(Playbook):
         self.inventory += "slave2 ansible_host=192.168.0.68\n"
         device["pcmk_host_list"] += " slave2"
         foreseen = self.play_without_effect("--check")
+        # Check mode cannot plan "apply" before the hosts have their accounts for the new one.
+        foreseen.insert(foreseen.index("Write alert.cnf"), "Apply cluster.conf, and wait until clients can write")
         self.assertEqual(self.play(), [*foreseen, "Register the recipients"])
         self.assertEqual(self.sql("slave2", "SELECT id FROM app.early"), "7")
         self.wait_until_whole()
