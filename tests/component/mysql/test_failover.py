@@ -8,6 +8,8 @@ import signal
 import time
 import unittest
 
+import pymysql
+
 from support.mysql_host import ADDRESSES, GENERIC, PROMOTED, wait_until
 from support.replicated import Replication
 from support.waiting import patient
@@ -324,7 +326,11 @@ class AFailover(Replication):
         self.promote_m2(GENERIC, "s1", "Too many connections")
         for client in crowd:
             client.close()
-        wait_until(lambda: len(self.s1.sql("SHOW PROCESSLIST")) < 6, "the crowd has left")
+
+        def has_room():
+            with contextlib.suppress(pymysql.OperationalError):  # the server has yet to notice that the crowd has left
+                return len(self.s1.sql("SHOW PROCESSLIST")) < 6
+        wait_until(has_room, "the crowd has left")
         self.promote_m2()
 
     def test_of_a_writer_that_hangs_ends_it_first(self):
