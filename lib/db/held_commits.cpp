@@ -108,7 +108,10 @@ std::vector<model::UnfinishedTransaction> unfinished_transactions_in(std::string
                  .age = std::chrono::seconds(*age),
                  .has_changes = entry.find(", undo log entries ") != std::string_view::npos,
                  .is_between_statements =
-                     entry.find("\nmysql tables in use") == std::string_view::npos});
+                     entry.find("\nmysql tables in use") == std::string_view::npos,
+                 .only_reads = number_behind<unsigned>(entry, ", locked ") == 0U &&
+                               number_behind<unsigned>(entry, "\nmysql tables in use ") > 0U &&
+                               entry.find(", undo log entries ") == std::string_view::npos});
         }
     }
     return found;

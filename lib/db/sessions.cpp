@@ -43,18 +43,23 @@ std::optional<std::string> log_reader_in(const Rows& sessions, std::size_t row)
 /// Statements that only read hold up nobody (facts of read_only: a running SELECT lets it through).
 bool only_reads(std::string_view statement)
 {
-    const auto word = to_lower(statement.substr(0, statement.find_first_of(" \t\n(;")));
+    const auto word = model::first_keyword(statement);
     return word == "select" || word == "show" || word == "set" || word == "use" ||
            word == "explain" || word == "describe" || word == "desc" || word == "commit" ||
            word == "rollback" || word == "begin" || word == "start";
 }
 
+bool is_query(const Rows& sessions, std::size_t row)
+{
+    const auto word = model::first_keyword(sessions.text(row, "Info"));
+    return word == "select" || word == "show";
+}
+
 /// A SELECT can call a function that writes, and then commits like any other statement.
 bool may_be_committing(const Rows& sessions, std::size_t row)
 {
-    const auto statement = to_lower(trim(sessions.text(row, "Info")));
     const auto state = to_lower(sessions.text(row, "State"));
-    const bool reads = statement.starts_with("select") || statement.starts_with("show");
+    const bool reads = is_query(sessions, row);
     return runs_statement(sessions, row) && (!reads || state == "commit" || state == "query end" ||
                                              state.find("semi-sync") != std::string::npos);
 }
@@ -153,12 +158,11 @@ std::vector<model::ClientSession> client_sessions_in(const Rows& sessions, std::
             const std::chrono::seconds time(
                 parse_number<std::int64_t>(sessions.text(row, "Time")).value_or(0));
             const std::string_view host = sessions.text(row, "Host");
-            const std::string statement(trim(sessions.text(row, "Info")));
             clients.push_back(
                 {.id = id,
                  .user = sessions.text(row, "User"),
                  .idle = command == "Sleep" ? std::optional(time) : std::nullopt,
-                 .commits = to_lower(statement).starts_with("commit"),
+                 .commits = model::first_keyword(sessions.text(row, "Info")) == "commit",
                  .is_local = is_local_host(host_of_session(sessions, row)),
                  .host = host_of_session(sessions, row),
                  .port = parse_number<std::uint16_t>(host.substr(host.rfind(':') + 1)).value_or(0),

@@ -188,15 +188,20 @@ Result<std::vector<TcpConnection>> ClientGate::connections() const
     return present;
 }
 
-void ClientGate::let_requests_end(std::chrono::milliseconds patience) const
+void ClientGate::let_requests_end(
+    std::chrono::milliseconds patience, const std::function<ClientPorts()>& long_reads) const
 {
     const auto ages = ConnectionAges::read();
     const auto began_ms = uptime_ms();
     std::ptrdiff_t running = 0;
     wait_for(Deadline::after(patience), 3 * gate_look_interval, [&] {
-        running = std::ranges::count_if(connections().value_or({}), [&](const TcpConnection& one) {
-            return is_running_request(one, ages.age_of(one, began_ms), patience);
+        auto requests = connections().value_or({});
+        std::erase_if(requests, [&](const TcpConnection& one) {
+            return !is_running_request(one, ages.age_of(one, began_ms), patience);
         });
+        const auto spared = requests.empty() || !long_reads ? ClientPorts() : long_reads();
+        running = std::ranges::count_if(
+            requests, [&](const TcpConnection& one) { return !spared.contains(one.remote.port); });
         return running == 0;
     });
     if (running > 0) {

@@ -35,8 +35,11 @@ public:
     /// Returns the connections that the gate covers.
     [[nodiscard]] Result<std::vector<TcpConnection>> connections() const;
 
-    /// Waits for the clients that connect for each request.
-    void let_requests_end(std::chrono::milliseconds patience) const;
+    /// Waits for the clients that connect for each request, but not for those that `long_reads`
+    /// names. It is asked at each look at which a request runs.
+    void let_requests_end(
+        std::chrono::milliseconds patience,
+        const std::function<ClientPorts()>& long_reads = {}) const;
 
     /// Lets the requests end, then takes no more statements, and waits for the last answers. For
     /// callers that know nothing of the clients' transactions.

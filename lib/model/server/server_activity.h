@@ -54,6 +54,8 @@ struct UnfinishedTransaction {
     std::chrono::seconds age{};
     bool has_changes = false;
     bool is_between_statements = false;
+    /// True if its statement has InnoDB tables open, and the transaction has locked none.
+    bool only_reads = false;
 
     bool operator==(const UnfinishedTransaction&) const = default;
 };
@@ -143,6 +145,14 @@ constexpr bool nobody_acknowledges(const SemiSync& semi_sync)
 {
     return semi_sync.waiting > 0 && semi_sync.replicas == 0 && !semi_sync.gives_up();
 }
+
+/// Tables that a server keeps outside its transactions, besides those of MyISAM and Aria.
+struct VolatileTables {
+    /// "schema.table" of each MEMORY table. A start of the server empties them.
+    std::vector<std::string> in_memory = {};
+    /// MariaDB logs a sequence's next value before it has written that to its disk.
+    bool has_sequences = false;
+};
 
 /// An event of the event scheduler.
 struct ScheduledEvent {

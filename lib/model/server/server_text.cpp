@@ -227,4 +227,30 @@ std::string error_without_values(int number, std::string_view message)
                      cat(message.substr(0, length), "[removed]", binlog_position_in(message)));
 }
 
+std::string first_keyword(std::string_view statement)
+{
+    const auto skip_past = [&](std::string_view end) {
+        const auto at = statement.find(end);
+        statement.remove_prefix(at == no_place ? statement.size() : at + end.size());
+    };
+    for (;;) {
+        statement.remove_prefix(
+            std::min(statement.find_first_not_of(" \t\r\n("), statement.size()));
+        // The server executes what is in these two kinds of comments.
+        if (statement.starts_with("/*") && !statement.starts_with("/*!") &&
+            !statement.starts_with("/*M!")) {
+            skip_past("*/");
+        } else if (statement.starts_with('#') || statement.starts_with("--")) {
+            skip_past("\n");
+        } else {
+            break;
+        }
+    }
+    std::size_t length = 0;
+    while (is_word_at(statement, length)) {
+        ++length;
+    }
+    return to_lower(statement.substr(0, length));
+}
+
 } // namespace mmm::model

@@ -13,6 +13,9 @@ namespace mmm::model {
 /// "UPDATE app.t SET n = ...": the statement up to its first literal, on one line.
 std::string statement_without_values(std::string_view statement);
 
+/// The statement's first word in lower case, behind comments and opening parentheses.
+std::string first_keyword(std::string_view statement);
+
 /// Returns an error message up to the first quoted text that is not a name. The table, GTID and
 /// binlog position are kept.
 std::string error_without_values(int number, std::string_view message);

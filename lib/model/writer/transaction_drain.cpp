@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/model/writer/transaction_drain.h"
 
+#include <algorithm>
 #include <map>
 
 namespace mmm::model {
@@ -27,6 +28,31 @@ bool is_awaited(const ClientSession& session, bool has_changes, std::chrono::mil
 
 } // namespace
 
+std::set<std::uint16_t> long_reads_in(const DrainLook& look)
+{
+    using std::chrono::seconds;
+    std::set<std::uint16_t> ports;
+    for (const auto& session : look.sessions) {
+        const auto transaction =
+            std::ranges::find(look.transactions, session.id, &UnfinishedTransaction::session);
+        const bool reads = transaction == look.transactions.end()
+                               ? !session.may_be_committing
+                               : transaction->only_reads ||
+                                     (!transaction->has_changes && !session.may_be_committing);
+        const auto quiet = look.quiet.find(session.port);
+        if (!session.running || !reads || quiet == look.quiet.end()) {
+            continue;
+        }
+        // The server counts whole seconds. It shows only a procedure's present statement, so a
+        // request that is much older than that statement may have written before.
+        const bool is_long = quiet->second >= seconds(1) || *session.running >= seconds(2);
+        if (is_long && quiet->second < *session.running + seconds(1)) {
+            ports.insert(session.port);
+        }
+    }
+    return ports;
+}
+
 DrainStep
 plan_drain_step(const DrainLook& look, const DrainStep& before, std::chrono::milliseconds patience)
 {
@@ -36,7 +62,11 @@ plan_drain_step(const DrainLook& look, const DrainStep& before, std::chrono::mil
     }
     DrainStep step;
     step.delays_commits = before.delays_commits;
+    const auto long_reads = long_reads_in(look);
     for (const auto& session : look.sessions) {
+        if (long_reads.contains(session.port)) {
+            continue;
+        }
         const auto found = by_session.find(session.id);
         const bool has_changes = found != by_session.end() && found->second.has_changes;
         step.waits = step.waits || is_awaited(session, has_changes, patience);

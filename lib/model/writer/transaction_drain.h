@@ -8,6 +8,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <vector>
 
@@ -18,7 +19,13 @@ struct DrainLook {
     std::vector<ClientSession> sessions;
     std::vector<UnfinishedTransaction> transactions;
     std::chrono::milliseconds elapsed{}; ///< since the first look
+    /// By the clients' ports: the time since either side has last sent data.
+    std::map<std::uint16_t, std::chrono::milliseconds> quiet = {};
 };
+
+/// The ports of the clients that run a long read. Such a session holds nothing, and has had the
+/// second that a request gets. Nobody waits for it, whatever drain_timeout is.
+std::set<std::uint16_t> long_reads_in(const DrainLook& look);
 
 struct DrainStep {
     /// The clients' ports whose statements pass. All others wait.

@@ -99,6 +99,7 @@ Result<GatedClients> look_at_gated_clients(const net::ClientGate& gate, db::Serv
     net::ClientPorts ports;
     for (const auto& one : *connections) {
         ports.insert(one.remote.port);
+        seen.look.quiet[one.remote.port] = one.quiet;
         seen.has_new_statement =
             seen.has_new_statement || (one.awaits_answer && one.quiet < time_to_take_statement);
     }
@@ -114,6 +115,21 @@ Result<GatedClients> look_at_gated_clients(const net::ClientGate& gate, db::Serv
     }
     seen.look.transactions = *std::move(transactions);
     return seen;
+}
+
+void let_requests_end(const net::ClientGate& gate, const Settings& settings, db::Server& server)
+{
+    constexpr std::chrono::milliseconds interval{100};
+    net::ClientPorts long_reads;
+    // Most drains end before the server is asked.
+    gate.let_requests_end(settings.drain_time, [&, next = Deadline::after(interval)]() mutable {
+        if (next.passed()) {
+            const auto seen = look_at_gated_clients(gate, server);
+            long_reads = seen ? model::long_reads_in(seen->look) : net::ClientPorts();
+            next = Deadline::after(interval);
+        }
+        return long_reads;
+    });
 }
 
 void warn_of_unfinished(const model::DrainLook& look)
@@ -195,7 +211,7 @@ std::optional<DrainedWriter> drain_writer(
     if (!gate) {
         return std::nullopt;
     }
-    gate->let_requests_end(settings.drain_time);
+    let_requests_end(*gate, settings, server);
     const auto ended_ms = uptime_ms();
     const auto has_others =
         stop_between_transactions(*gate, server, settings.drain_time, delay_commits);
@@ -218,7 +234,7 @@ std::optional<net::ClientGate> drain_readers(const Settings& settings, db::Serve
                     ? install_gate(settings, writers_scope(settings, server), {}, {})
                     : std::nullopt;
     if (gate) {
-        gate->let_requests_end(settings.drain_time);
+        let_requests_end(*gate, settings, server);
     }
     return gate;
 }

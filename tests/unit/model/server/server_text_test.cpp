@@ -136,5 +136,13 @@ TEST(AValue, CannotImitateItsEnd)
     }
 }
 
+TEST(AStatementsKeyword, StandsBehindCommentsAndParentheses)
+{
+    EXPECT_EQ(first_keyword("/* report */ -- of May\n # by hand\n ((SELECT/**/1))"), "select");
+    EXPECT_EQ(first_keyword("/* SELECT */ UPDATE t SET n = 1"), "update");
+    EXPECT_EQ(first_keyword("/*!50000 DELETE FROM t WHERE n IN */ (SELECT 1)"), "");
+    EXPECT_EQ(first_keyword("/* cut off by the process list"), "");
+}
+
 } // namespace
 } // namespace mmm::model

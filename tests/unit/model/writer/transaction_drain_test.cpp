@@ -59,6 +59,29 @@ TEST(ARunningStatement, IsAwaitedThoughNoTransactionShowsItsChanges)
     EXPECT_TRUE(plan_drain_step(look, {}, 1s).waits);
 }
 
+TEST(ALongRead, IsNotAwaitedWhateverTheDrainTimeoutIs)
+{
+    DrainLook look{
+        .sessions = {{.id = 1, .user = "app", .idle = {}, .port = 41, .running = 1s}},
+        .transactions = {},
+        .quiet = {{41, 300ms}}};
+    EXPECT_TRUE(plan_drain_step(look, {}, 9s).waits) << "a request gets its second";
+    look.quiet[41] = 1200ms;
+    EXPECT_FALSE(plan_drain_step(look, {}, 9s).waits);
+    look.quiet[41] = 4s;
+    EXPECT_TRUE(plan_drain_step(look, {}, 9s).waits) << "a procedure has done more before";
+
+    look.quiet[41] = 1200ms;
+    look.sessions[0].may_be_committing = true;
+    EXPECT_TRUE(plan_drain_step(look, {}, 9s).waits);
+    look.transactions = {{.session = 1, .age = 1s, .only_reads = true}};
+    EXPECT_FALSE(plan_drain_step(look, {}, 9s).waits) << "InnoDB knows better than the text";
+
+    look.sessions[0].may_be_committing = false;
+    look.transactions = {{.session = 1, .age = 1s, .has_changes = true}};
+    EXPECT_TRUE(plan_drain_step(look, {}, 9s).waits) << "the SELECT calls a function that writes";
+}
+
 TEST(ALateTransaction, IsEndedOnlyWhenItsCommitCannotArriveAnyMore)
 {
     auto look = one_open_transaction();
