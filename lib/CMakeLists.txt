@@ -13,6 +13,7 @@ mmm_library(mmm_config config/history_file.cpp config/option_file.cpp)
 target_link_libraries(mmm_config PUBLIC mmm_model)
 
 mmm_library(mmm_db
+    db/applier_workers.cpp db/prepared_xa.cpp
     db/account_expiry.cpp db/client_try.cpp db/client_library.cpp db/connection.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp
     db/late_acknowledgement.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_cut_transaction.cpp

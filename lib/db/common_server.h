@@ -3,12 +3,15 @@
 // The methods of Server whose SQL is the same in all dialects.
 #pragma once
 
+#include "lib/db/applier_workers.h"
 #include "lib/db/buffer_pool.h"
 #include "lib/db/connection.h"
 #include "lib/db/held_commits.h"
 #include "lib/db/hold_ups.h"
 #include "lib/db/log_events.h"
 #include "lib/db/named_connections.h"
+#include "lib/db/preflight_queries.h"
+#include "lib/db/prepared_xa.h"
 #include "lib/db/relay_log_scan.h"
 #include "lib/db/scheduled_events.h"
 #include "lib/db/server.h"
@@ -42,6 +45,28 @@ public:
     Result<model::ServerOptions> read_applier_variables() override
     {
         return db::read_applier_variables(connection_);
+    }
+
+    Result<model::Workers> read_workers() override { return db::read_workers(connection_); }
+
+    Result<> restart_applier(const model::WorkerDecision& decision) override
+    {
+        return db::restart_applier(connection_, decision);
+    }
+
+    Result<std::vector<std::string>> read_prepared_xa() override
+    {
+        return db::read_prepared_xa(connection_);
+    }
+
+    Result<> repeat_xa(const model::XaRepetition& statement) override
+    {
+        return db::repeat_xa(connection_, statement);
+    }
+
+    Result<model::VolatileTables> read_volatile_tables() override
+    {
+        return db::read_volatile_tables(connection_);
     }
 
     Result<> ask_for_log_end() override

@@ -123,4 +123,25 @@ Result<> forget_taken_back(Connection& connection, const std::vector<std::string
                      cat("SET GLOBAL gtid_slave_pos=", connection.quoted(right.to_text())));
 }
 
+Result<> count_logged_as_applied(Connection& connection)
+{
+    const auto rows = read_positions(connection);
+    RETURN_IF_ERROR(rows);
+    const auto noted = MariadbPosition::parse(rows->text(0, "gtid_slave_pos"));
+    const auto logged = MariadbPosition::parse(rows->text(0, "gtid_binlog_pos"));
+    RETURN_IF_ERROR(noted);
+    RETURN_IF_ERROR(logged);
+    const auto is_replicated = [&](std::uint32_t /*domain*/, std::uint32_t server) {
+        return std::to_string(server) != rows->text(0, "server_id");
+    };
+    if (noted->covers(logged->only(is_replicated))) {
+        return {};
+    }
+    // With gtid_strict_mode the position must name the server's own domains too.
+    return execute_without_replication(
+        connection,
+        cat("SET GLOBAL gtid_slave_pos=",
+            connection.quoted(noted->merged_with(*logged).to_text())));
+}
+
 } // namespace mmm::db

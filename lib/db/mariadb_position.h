@@ -19,4 +19,7 @@ Result<> set_position(Connection& connection, const Source& source);
 /// applied, so that replication fetches them again, whoever starts it.
 Result<> forget_taken_back(Connection& connection, const std::vector<std::string>& gtids);
 
+/// Server::count_logged_as_applied().
+Result<> count_logged_as_applied(Connection& connection);
+
 } // namespace mmm::db

@@ -61,6 +61,11 @@ public:
         return db::forget_taken_back(connection(), gtids);
     }
 
+    Result<> count_logged_as_applied() override
+    {
+        return db::count_logged_as_applied(connection());
+    }
+
     Result<> accept_as_empty(const model::Transactions& transactions) override
     {
         return Error{

@@ -61,6 +61,8 @@ public:
 
     Result<> forget_taken_back(const std::vector<std::string>& /*gtids*/) override { return {}; }
 
+    Result<> count_logged_as_applied() override { return {}; }
+
     Result<> accept_as_empty(const model::Transactions& transactions) override;
 
     Result<> require_acknowledgement(

@@ -14,21 +14,6 @@ namespace mmm::db {
 
 namespace {
 
-Result<> read_memory_tables(Connection& connection, model::ServerSettings& settings)
-{
-    const auto tables =
-        connection.query("SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) AS name"
-                         " FROM information_schema.TABLES WHERE ENGINE = 'MEMORY' AND TABLE_SCHEMA"
-                         " NOT IN ('information_schema', 'performance_schema', 'sys')");
-    if (!tables) {
-        return Error(tables.error()).during("looking for MEMORY tables");
-    }
-    for (std::size_t row = 0; row < tables->size(); ++row) {
-        settings.memory_tables.push_back(tables->text(row, "name"));
-    }
-    return {};
-}
-
 /// InnoDB has names as files have them: "@0024" is the character $. Letters with marks have shorter
 /// codes, and stay as they are.
 std::string decoded(std::string_view name)
@@ -81,6 +66,27 @@ Result<> read_table_names(
     return {};
 }
 
+Result<> read_cascades_to_virtual(Connection& connection, model::ServerSettings& settings)
+{
+    if (!model::is_mariadb(connection.server_version())) {
+        return {};
+    }
+    // InnoDB's flags: 15 is CASCADE or SET NULL of any kind, and 128 an index on a virtual column.
+    const auto rows =
+        connection.query("SELECT DISTINCT REPLACE(t.NAME, '/', '.') AS name FROM "
+                         "information_schema.INNODB_SYS_INDEXES i"
+                         " JOIN information_schema.INNODB_SYS_TABLES t USING (TABLE_ID)"
+                         " JOIN information_schema.INNODB_SYS_FOREIGN f ON f.FOR_NAME = t.NAME"
+                         " WHERE i.TYPE & 128 AND f.TYPE & 15 ORDER BY 1");
+    if (!rows) {
+        return Error(rows.error()).during("looking for indexes on virtual columns");
+    }
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        settings.cascades_to_virtual.push_back(decoded(rows->text(row, "name")));
+    }
+    return {};
+}
+
 } // namespace
 
 Result<> read_log_filters(
@@ -93,6 +99,26 @@ Result<> read_log_filters(
     settings.variables["binlog_do_db"] = status->text(0, "Binlog_Do_DB");
     settings.variables["binlog_ignore_db"] = status->text(0, "Binlog_Ignore_DB");
     return {};
+}
+
+Result<model::VolatileTables> read_volatile_tables(Connection& connection)
+{
+    const auto rows = connection.query(
+        "SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) AS name, TABLE_TYPE AS type"
+        " FROM information_schema.TABLES WHERE (ENGINE = 'MEMORY' OR TABLE_TYPE = 'SEQUENCE')"
+        " AND TABLE_SCHEMA NOT IN ('information_schema', 'performance_schema', 'sys')");
+    if (!rows) {
+        return Error(rows.error()).during("looking for MEMORY tables");
+    }
+    model::VolatileTables tables;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        if (rows->text(row, "type") == "SEQUENCE") {
+            tables.has_sequences = true;
+        } else {
+            tables.in_memory.push_back(rows->text(row, "name"));
+        }
+    }
+    return tables;
 }
 
 Result<std::vector<std::string>> read_tables_without_key(Connection& connection)
@@ -127,10 +153,11 @@ Result<model::ServerSettings> with_accounts_and_tables(
     auto privileges = read_privileges(connection);
     RETURN_IF_ERROR(privileges);
     settings->privileges = std::move(*privileges);
-    auto read = read_memory_tables(connection, *settings);
-    RETURN_IF_ERROR(read);
-    read = read_table_names(connection, catalogue, *settings);
-    RETURN_IF_ERROR(read);
+    const auto tables = read_volatile_tables(connection);
+    RETURN_IF_ERROR(tables);
+    settings->memory_tables = tables->in_memory;
+    RETURN_IF_ERROR(read_cascades_to_virtual(connection, *settings));
+    RETURN_IF_ERROR(read_table_names(connection, catalogue, *settings));
     return settings;
 }
 

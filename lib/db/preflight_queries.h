@@ -6,6 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
 #include "lib/model/server/preflight.h"
+#include "lib/model/server/server_activity.h"
 
 #include <string_view>
 
@@ -21,6 +22,8 @@ Result<> read_log_filters(
 /// the information_schema table that lists InnoDB's tables.
 Result<model::ServerSettings> with_accounts_and_tables(
     Result<model::ServerSettings> settings, Connection& connection, std::string_view catalogue);
+
+Result<model::VolatileTables> read_volatile_tables(Connection& connection);
 
 /// Returns InnoDB tables only, as "schema.table".
 Result<std::vector<std::string>> read_tables_without_key(Connection& connection);

@@ -7,6 +7,8 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
+#include "lib/model/binlog/xa_recovery.h"
+#include "lib/model/following/worker_watch.h"
 #include "lib/model/host/client_troubles.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/server/event_record.h"
@@ -168,6 +170,26 @@ public:
 
     /// The variables that say how the server applies transactions in parallel.
     virtual Result<model::ServerOptions> read_applier_variables() = 0;
+
+    virtual Result<model::Workers> read_workers() = 0;
+
+    /// Stops the applier, gives it the decision's settings, and starts it again. MariaDB keeps
+    /// its relay log only while the receiver runs.
+    virtual Result<> restart_applier(const model::WorkerDecision& decision) = 0;
+
+    /// The XA transactions that are prepared, each as an XA statement names it: "X'61',X'',1".
+    virtual Result<std::vector<std::string>> read_prepared_xa() = 0;
+
+    /// Executes the statement of the log that a crash has interrupted, without logging it again. A
+    /// transaction that was prepared belongs to this connection until that ends.
+    virtual Result<> repeat_xa(const model::XaRepetition& statement) = 0;
+
+    virtual Result<model::VolatileTables> read_volatile_tables() = 0;
+
+    /// Call right after a server start. MariaDB notes an XA statement, DDL or a MyISAM write as
+    /// applied only after it has logged that, and after a crash in between it would apply it twice.
+    /// Does nothing on MySQL.
+    virtual Result<> count_logged_as_applied() = 0;
 
     /// True while mmm_control wants this host to list or load the pages of a buffer pool.
     virtual Result<bool> is_warming_ordered() = 0;

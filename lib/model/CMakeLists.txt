@@ -14,9 +14,10 @@ mmm_library(mmm_model
     binlog/binlog_event.cpp binlog/binlog_file.cpp
     term/record_epoch.cpp term/site_terms.cpp term/term_mark.cpp term/terms.cpp term/writer_record.cpp
     notes/host_notes.cpp notes/own_data.cpp notes/power_loss.cpp
-    recovery/crashed_start.cpp
+    recovery/crashed_start.cpp binlog/xa_recovery.cpp
     writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp
     writer/writer_plans.cpp writer/killed_commits.cpp
+    following/worker_watch.cpp
     following/chores.cpp following/follow_by_gtid.cpp following/follow_source.cpp following/following.cpp following/hold_up.cpp
     following/place_links.cpp following/place_plans.cpp following/repair.cpp following/ring_limit.cpp following/stopped_replicas.cpp
     promotion/catch_up_by_gtid.cpp promotion/catch_up_by_place.cpp promotion/change_to_lossless.cpp promotion/decide.cpp promotion/late_records.cpp

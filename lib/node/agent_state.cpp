@@ -192,6 +192,16 @@ void list_state_fields(auto& table, auto& state)
     table.field("login_renewed_at_ms", state.login_renewed_at_ms);
     table.field_if_set("repaired_at_ms", state.repaired_at_ms);
     table.field_if_set("fetched_again_at", state.fetched_again_at);
+    table.field_if_set("workers_paused", state.workers.paused_setting);
+    table.field_if_set("workers_paused_hash_scan", state.workers.paused_hash_scan);
+    table.field_if_set("workers_changed_at_ms", state.workers.changed_at_ms);
+    table.field_if_set("workers_pause_ms", state.workers.pause_ms);
+    table.field_if_set("workers_rate", state.workers.parallel_rate);
+    table.field_if_set("workers_pause_was_slower", state.workers.was_slower);
+    table.field_if_set("workers_looked_at_ms", state.workers.looked_at_ms);
+    table.field_if_set("workers_executed", state.workers.executed);
+    table.field_if_set("workers_retries", state.workers.retries);
+    table.field_if_set("workers_lag", state.workers.lag_seconds);
     if (table.has("told_events", state.told_events)) {
         table.field("told_events", *state.told_events);
     }

@@ -8,6 +8,7 @@
 #include "lib/base/file_lock.h"
 #include "lib/base/result.h"
 #include "lib/db/server.h"
+#include "lib/model/following/worker_watch.h"
 #include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_state.h"
@@ -294,6 +295,7 @@ struct AgentState {
     std::int64_t repaired_at_ms = 0;
     /// What the server had executed when its relay log was last fetched again.
     std::string fetched_again_at;
+    model::WorkerWatch workers;
 
     bool operator==(const AgentState&) const = default;
 };

@@ -10,6 +10,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/tools/compare/schema_comparison.h"
+#include "lib/tools/compare/xa_comparison.h"
 #include "mmm-compat/mmm_control/login_file.h"
 #include "mmm-compat/mmm_control/watch.h"
 
@@ -91,6 +92,7 @@ Result<> fill_report(
         }
     }
     report.is_limited = report.is_limited || !in_doubt.are_all;
+    report.covers_reference = in_doubt.are_all || command.arguments.empty();
 
     std::vector<ComparedHost> hosts;
     for (const auto* host : *wanted) {
@@ -122,6 +124,10 @@ Result<> fill_report(
         hosts.push_back({*std::move(server), std::move(found)});
     }
     if (!hosts.empty()) {
+        // First: the locks of such a transaction can keep a host from catching up.
+        for (auto& host : hosts) {
+            compare_prepared_xa(*reference, host, in_doubt.is_xa, monitor);
+        }
         RETURN_IF_ERROR(compare_schemas(*reference, hosts, command.tables, in_doubt, monitor));
     }
     for (auto& host : hosts) {
@@ -180,14 +186,18 @@ void record_results(
                 cat("the result for ", host, " was not recorded: ", written.error().message));
         }
     };
-    const auto has_all_tables = [&](const model::HostComparison& found) {
-        return !report.is_limited && found.omissions.empty();
-    };
-    const auto end_crash = [&](const model::Host& host, bool were_all_compared) {
-        if (const auto* earlier = before.find_host(host.name);
-            host.crash && earlier != nullptr && host.crash == earlier->crash &&
-            (were_all_compared || !host.crash->was_unsynced)) {
-            write(model::attribute_name("crashed", now.database), "", host.name);
+    const auto end_crash = [&](const model::Host& host,
+                               const std::vector<model::HostComparison>& found) {
+        const auto* earlier = before.find_host(host.name);
+        if (!host.crash || earlier == nullptr || host.crash != earlier->crash) {
+            return;
+        }
+        if (const auto left = model::doubts_after_comparison(*host.crash, report, found);
+            left != host.crash) {
+            write(
+                model::attribute_name("crashed", now.database),
+                left ? left->to_text() : "",
+                host.name);
         }
     };
     // The two masters are equal, whichever of them is the writer by now.
@@ -219,16 +229,16 @@ void record_results(
                 end_ring_write(report.reference);
             }
         }
-        if (found.covers_crash && !found.is_apart) {
-            end_crash(*host, has_all_tables(found));
+        if (!found.is_apart) {
+            end_crash(*host, {found});
         }
     }
     // What is known of the writer ends when all other hosts have been measured against the writer.
     const auto* writer = now.find_host(report.reference);
     const bool covers_all = writer != nullptr && report.hosts.size() + 1 == now.hosts.size() &&
                             std::ranges::all_of(report.hosts, &model::HostComparison::covers_crash);
-    if (covers_all) {
-        end_crash(*writer, std::ranges::all_of(report.hosts, has_all_tables));
+    if (covers_all && report.covers_reference) {
+        end_crash(*writer, report.hosts);
     }
     if (covers_all && writer->comparison && !report.is_limited) {
         write(model::attribute_name("compared", now.database), "", writer->name);

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/following/worker_watch.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/move_preview.h"
 #include "mmm-compat/mmm_control/warm_up.h"
@@ -167,6 +168,7 @@ private:
             return std::nullopt;
         }
         const auto deadline = Deadline::after(limits_.move);
+        const auto next_monitor = Deadline::after(limits_.servers);
         for (auto silence = Deadline::after({});; has_waited_ = true) {
             const auto situation = servers_.observe_move(
                 look_.cluster, look_.roles, plan_, Deadline::after(limits_.servers));
@@ -176,6 +178,12 @@ private:
                     warning += cat("; so ", plan_.host, " was not warmed");
                 }
                 return std::nullopt;
+            }
+            // The candidate's agent is about to try that transaction with one thread.
+            if (const auto& facts = situation->candidate.facts;
+                facts && model::may_have_failed_in_parallel(*facts) && !next_monitor.passed()) {
+                cluster_.pause(limits_.poll);
+                continue;
             }
             followers_ = model::find_followers(*situation); // also of hosts with an older agent
             warning = join(model::find_gaps(*situation), "; ");

@@ -70,8 +70,12 @@ public:
                 *restoration,
                 cat("replaces the data of ", join(hosts_.present, ", "), absent_text()));
         }
-        const auto ready =
-            copies::run_steps({[&] { return prepare(); }, [&] { return stop_database(); }});
+        const auto ready = copies::run_steps(
+            {[&] { return prepare(); },
+             [&] {
+                 return copies::note_highest_billion(context_.host, restoration->highest_billion());
+             },
+             [&] { return stop_database(); }});
         if (!ready) {
             take_back();
             return failed(

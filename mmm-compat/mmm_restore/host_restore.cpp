@@ -310,6 +310,14 @@ Outcome restore_host(const RestoreContext& context)
     if (context.command.dry_run) {
         return planned(context, *restoration, cat("replaces ", places->datadir));
     }
+    // Without a writer this data may become the cluster's.
+    if (const auto noted =
+            context.writer() != nullptr
+                ? Result<>()
+                : copies::note_highest_billion(context.host, restoration->highest_billion());
+        !noted) {
+        return failed(noted.error());
+    }
     bool is_banned = false;
     const auto data = replace_data(context, *restoration, *places, *place, is_banned);
     const auto back = is_banned

@@ -81,7 +81,9 @@ void WriterProbe::tell_backlog(
     const ocf::Call& call, db::Server& local, const model::ServerFacts& facts)
 {
     auto report = position_ ? backlog_.look(*position_, facts, uptime_ms()) : std::nullopt;
-    if (!report || report->lasting_seconds == 0) {
+    // While the agent has paused the workers, the server's settings are not the site's.
+    if (!report || report->lasting_seconds == 0 ||
+        !mysql::read_agent_state(call.environment.resource).workers.paused_setting.empty()) {
         advice_.reset();
     } else if (const auto variables = advice_ ? Error{} : local.read_applier_variables()) {
         // Once, because the list of tables is costly.

@@ -11,11 +11,12 @@ mmm_agent(mysql
         host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/package_care.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         host/shown_certificate.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
+        host/last_ddl.cpp host/started_tables.cpp
         recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
         steps/event_takeover.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
-        following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp
+        following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp steps/worker_care.cpp
         writer/default_durability.cpp writer/going_alone.cpp writer/own_term.cpp writer/ring_pause.cpp writer/writers_chores.cpp writer/writers_survey.cpp
         promotion/lost_writer.cpp promotion/promotion.cpp promotion/promotion_inputs.cpp promotion/put_off.cpp promotion/refusal.cpp
         promotion/unopened.cpp steps/client_drain.cpp host/awaited_data.cpp

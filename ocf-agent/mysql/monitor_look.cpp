@@ -25,6 +25,7 @@
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
 #include "ocf-agent/mysql/server/server_work.h"
+#include "ocf-agent/mysql/steps/worker_care.h"
 #include "ocf-agent/mysql/writer/writers_chores.h"
 #include "ocf-agent/runtime/open_server.h"
 
@@ -56,16 +57,14 @@ Result<> close_again(
 
 /// Left alone while another action or a follower in the background is at it.
 void keep_replication(
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const model::HostFacts& self)
+    const ocf::Call& call, const Settings& settings, db::Server& server, model::HostFacts& self)
 {
     if (current_order(call).kind == model::AdminOrder::Kind::offline) {
         return; // the operator wants it to stand still; judging sees to that
     }
     const auto lock = lock_replication(call.environment.resource, Deadline::after({}));
     if (lock && self.facts->read_only) {
+        tend_workers(call.environment.resource, server, *self.facts);
         reconcile(call, settings, server, self);
         offer_to_ring(call, settings, self);
         reconsider_refusal(call, settings, server);
@@ -113,10 +112,7 @@ Outcome judge_closed_writer(const ocf::Call& call, const Settings& settings)
 }
 
 void tend_host(
-    const ocf::Call& call,
-    const Settings& settings,
-    db::Server& server,
-    const model::HostFacts& self)
+    const ocf::Call& call, const Settings& settings, db::Server& server, model::HostFacts& self)
 {
     const auto& resource = call.environment.resource;
     const auto& facts = *self.facts;

@@ -22,6 +22,7 @@
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
+#include "ocf-agent/mysql/steps/worker_care.h"
 
 #include <algorithm>
 #include <chrono>
@@ -159,6 +160,7 @@ bool drains_its_readers(const ocf::Call& call, const model::PromotionInputs& inp
 Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Server& server)
 {
     log_phase(1, "check the other hosts, and verify that no committed transaction is missing");
+    retry_failed_worker(settings.resource, server);
     const auto halted = halt_salvage(call, server);
     const auto promotion = halted ? decide_patiently(call, settings, server) : halted.error();
     if (!promotion) {

@@ -14,6 +14,7 @@
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/shown_certificate.h"
+#include "ocf-agent/mysql/host/started_tables.h"
 #include "ocf-agent/mysql/host/versions.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -116,11 +117,13 @@ Result<std::optional<model::WriterRecord>> welcome(
     }
     done = done ? begin_new_life(call.environment.resource, writer) : std::move(done);
     if (done) {
-        const auto checked = check_started_server(call, settings, server);
-        if (model::needs_proof(settings.durability)) {
-            RETURN_IF_ERROR(checked);
+        for (const auto check : {check_started_tables, check_started_server}) {
+            const auto checked = check(call, settings, server);
+            if (model::needs_proof(settings.durability)) {
+                RETURN_IF_ERROR(checked);
+            }
+            log::failure(checked);
         }
-        log::failure(checked);
         report_notes(call, settings);
         tell_of_certificate(settings, call.deadline.within(tool_budget));
         hear_of_certificates(settings, call.deadline.within(hearsay_budget));

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/host/started_tables.h"
 #include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -20,6 +21,7 @@
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/server_work.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
+#include "ocf-agent/mysql/steps/worker_care.h"
 #include "tests/simulation/world.h"
 
 #include <poll.h>
@@ -269,6 +271,31 @@ Result<> check_found_server_has_data(const ocf::Call& /*call*/)
 Result<> note_unchecked_crash(const ocf::Call& /*call*/, const Settings& /*settings*/)
 {
     return {};
+}
+
+Result<> check_started_tables(
+    const ocf::Call& /*call*/, const Settings& /*settings*/, db::Server& /*server*/)
+{
+    return {};
+}
+
+// The simulated servers have no parallel workers.
+void tend_workers(
+    const std::string& /*resource*/, db::Server& /*server*/, model::ServerFacts& /*facts*/)
+{
+}
+
+void retry_failed_worker(const std::string& /*resource*/, db::Server& /*server*/)
+{
+}
+
+Result<bool> wait_for_workers(
+    const std::string& /*resource*/,
+    db::Server& server,
+    const model::Transactions& goal,
+    Deadline deadline)
+{
+    return server.wait_until_applied(goal, deadline);
 }
 
 void compare_if_in_doubt(

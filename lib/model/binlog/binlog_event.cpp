@@ -250,4 +250,11 @@ std::string_view statement_in(std::string_view event)
     return body.bytes(body.left());
 }
 
+std::int64_t end_time_of_statement(const EventHead& head, std::string_view event)
+{
+    auto body = body_of(event);
+    body.bytes(4);
+    return head.time + static_cast<std::int64_t>(body.little(4));
+}
+
 } // namespace mmm::model

@@ -110,4 +110,7 @@ Result<Transactions> logged_before(std::string_view event);
 /// the event is too short.
 std::string_view statement_in(std::string_view event);
 
+/// When the statement of a query event was logged, in seconds since the epoch.
+std::int64_t end_time_of_statement(const EventHead& head, std::string_view event);
+
 } // namespace mmm::model

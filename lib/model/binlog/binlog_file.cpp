@@ -177,6 +177,29 @@ bool is_rolled_back_without_its_log(const FileTransaction& transaction, bool is_
            (is_last && std::ranges::find(ends, last_type) == ends.end());
 }
 
+/// The first event names the algorithm right before its own checksum.
+bool has_checksums(const LogBytes& binlog)
+{
+    const auto first = first_event_of(binlog);
+    return first && binlog[first->end() - event_checksum_size - 1] != 0;
+}
+
+std::string_view statement_at(const LogBytes& binlog, const FileEvent& event, bool has_checksum)
+{
+    auto bytes = event.bytes_in(binlog);
+    bytes.remove_suffix(has_checksum ? event_checksum_size : 0);
+    return statement_in(bytes);
+}
+
+/// The servers write an xid in hexadecimal digits, so other text is no statement of theirs.
+std::optional<std::string> xid_behind(std::string_view words, std::string_view statement)
+{
+    const bool is_xid =
+        statement.starts_with(words) &&
+        statement.find_first_not_of("X',-0123456789abcdef", words.size()) == std::string::npos;
+    return is_xid ? std::optional<std::string>(statement.substr(words.size())) : std::nullopt;
+}
+
 bool has_first_header(std::string_view binlog)
 {
     return binlog.starts_with(log_magic) && binlog.size() >= log_magic.size() + event_head_size;
@@ -336,6 +359,86 @@ transactions_of(const LogBytes& binlog, const ServerIdentity& server)
     });
     RETURN_IF_ERROR(read);
     return offsets;
+}
+
+Result<std::vector<LoggedStatement>> statements_since(const LogBytes& binlog, std::int64_t since)
+{
+    const bool has_checksum = has_checksums(binlog);
+    constexpr auto of_transactions =
+        std::to_array<std::string_view>({"BEGIN", "COMMIT", "ROLLBACK", "SAVEPOINT", "XA "});
+    std::vector<LoggedStatement> found;
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        if (event.head.type != event_type::query) {
+            return {};
+        }
+        const auto ended_at = end_time_of_statement(event.head, event.bytes_in(binlog));
+        const auto text = statement_at(binlog, event, has_checksum);
+        if (ended_at >= since && std::ranges::none_of(of_transactions, [&](auto word) {
+                return text.starts_with(word);
+            })) {
+            found.push_back({std::string(text), ended_at});
+        }
+        return {};
+    }));
+    return found;
+}
+
+Result<> for_each_xa(const LogBytes& binlog, const std::function<void(const LoggedXa&)>& take)
+{
+    const bool has_checksum = has_checksums(binlog);
+    std::size_t begin = 0;
+    std::optional<std::string> ended;
+    return for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        const auto type = event.head.type;
+        if (event.head.is_gtid() || type == event_type::anonymous_gtid) {
+            begin = event.at;
+        } else if (type == event_type::xa_prepare && ended) {
+            // MySQL logs XA COMMIT ONE PHASE as such an event, with a flag in the first byte.
+            const bool is_one_phase =
+                event.bytes_in(binlog).substr(event_head_size).starts_with('\1');
+            if (!is_one_phase) {
+                take({LoggedXa::Verb::prepare, *ended, begin});
+            }
+        } else if (type == event_type::query) {
+            const auto statement = statement_at(binlog, event, has_checksum);
+            ended = xid_behind("XA END ", statement);
+            if (const auto committed = xid_behind("XA COMMIT ", statement)) {
+                take({LoggedXa::Verb::commit, *committed, begin});
+            } else if (const auto undone = xid_behind("XA ROLLBACK ", statement)) {
+                take({LoggedXa::Verb::roll_back, *undone, begin});
+            }
+        }
+        return {};
+    });
+}
+
+std::optional<std::pair<std::string, std::string>>
+row_events_of_xa(const LogBytes& binlog, std::size_t offset)
+{
+    constexpr std::array<std::string_view, 3> without_changes{"XA START ", "XA END ", "SAVEPOINT "};
+    const auto first = first_event_of(binlog);
+    const auto begin = event_at(binlog, offset);
+    if (!first || !begin) {
+        return std::nullopt;
+    }
+    std::string rows;
+    for (auto event = event_at(binlog, begin->end()); event;
+         event = event_at(binlog, event->end())) {
+        const auto type = event->head.type;
+        if (type == event_type::xa_prepare) {
+            return std::pair(std::string(first->bytes_in(binlog)), std::move(rows));
+        }
+        if (type == event_type::query) {
+            const auto statement = statement_in(event->bytes_in(binlog));
+            if (std::ranges::none_of(
+                    without_changes, [&](auto words) { return statement.starts_with(words); })) {
+                break;
+            }
+        } else if (type != event_type::annotate_rows && type != event_type::rows_query) {
+            rows += event->bytes_in(binlog);
+        }
+    }
+    return std::nullopt;
 }
 
 std::string mark_of_log(std::string_view beginning)

@@ -112,6 +112,32 @@ std::optional<std::size_t> end_to_roll_back(const LogBytes& binlog, const Transa
 Result<std::vector<std::uint64_t>>
 transactions_of(const LogBytes& binlog, const ServerIdentity& server);
 
+struct LoggedStatement {
+    std::string text;
+    std::int64_t ended_at = 0; ///< seconds since the epoch
+};
+
+/// The statements that have ended at or after `since`, without those that only begin or end a
+/// transaction. Errors: those of transactions_from().
+Result<std::vector<LoggedStatement>> statements_since(const LogBytes& binlog, std::int64_t since);
+
+/// A statement of a two-phase commit.
+struct LoggedXa {
+    enum class Verb { prepare, commit, roll_back };
+
+    Verb verb = Verb::prepare;
+    std::string xid;    ///< "X'61',X'',1"
+    std::size_t at = 0; ///< the offset of its transaction
+};
+
+/// Calls `take` with each of them, in the file's order. Errors: those of transactions_from().
+Result<> for_each_xa(const LogBytes& binlog, const std::function<void(const LoggedXa&)>& take);
+
+/// What the statement BINLOG needs to make the changes of the XA transaction at this offset: the
+/// file's first event, and the row events. Empty if the transaction has logged statements.
+std::optional<std::pair<std::string, std::string>>
+row_events_of_xa(const LogBytes& binlog, std::size_t offset);
+
 /// Tells a file from a later one with the same name, by its first bytes. Empty if there are none.
 std::string mark_of_log(std::string_view beginning);
 

@@ -3,6 +3,7 @@
 #include "lib/model/following/following.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/following/repair.h"
 #include "lib/model/server/server_activity.h"
 
 #include <algorithm>
@@ -40,8 +41,7 @@ Following judge_following(const ServerFacts& self, const LastPointed& last)
 
 bool stops_at_copy_of_feed(const ServerFacts& self)
 {
-    constexpr int number_out_of_order = 1950;
-    return self.link && self.link->applier_errno == number_out_of_order && !self.fed_in.empty();
+    return has_logged_next_gtid(self) && !self.fed_in.empty();
 }
 
 bool receives_silently(const ServerFacts& self)

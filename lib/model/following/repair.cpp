@@ -24,6 +24,8 @@ constexpr std::array missing_objects{1008, 1032, 1049, 1051, 1054, 1091, 1146, 1
 /// One of those is there already, or a table has another definition.
 constexpr std::array objects_in_the_way{
     1007, 1050, 1060, 1061, 1062, 1304, 1359, 1396, 1451, 1535, 1677, 13146};
+/// The xid is unknown, or is in use.
+constexpr std::array states_of_xa{1397, 1440};
 
 bool is_among(const auto& numbers, int error)
 {
@@ -64,6 +66,9 @@ Diagnosis diagnose_applier(const ReplicationLink& link, bool has_fetched_again)
     if (reports_damage(link)) {
         return rebuild(Defect::Kind::damage, "a damaged table");
     }
+    if (is_among(states_of_xa, error)) {
+        return rebuild(Defect::Kind::xa_differs, "an XA transaction that it has in another state");
+    }
     if (is_among(missing_objects, error)) {
         return rebuild(Defect::Kind::rows_differ, "data that the host lacks");
     }
@@ -102,6 +107,12 @@ Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again)
         return diagnose_applier(link, has_fetched_again);
     }
     return {has_receiver_failed ? Repair::reconnect : Repair::none};
+}
+
+bool has_logged_next_gtid(const ServerFacts& self)
+{
+    constexpr int number_out_of_order = 1950;
+    return self.link && self.link->applier_errno == number_out_of_order;
 }
 
 std::string RebuildReport::to_text() const

@@ -19,6 +19,8 @@ struct Defect {
         no_data,
         damage,
         purged_log,
+        /// An XA transaction is prepared only on the writer, or only here.
+        xa_differs,
         rows_differ,
         /// The applier has met something that somebody may have written here without the binary
         /// log.
@@ -49,6 +51,10 @@ struct Diagnosis {
 
 /// `has_fetched_again`: that was tried, and the applier has got no further since.
 Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again = false);
+
+/// MariaDB: true if the applier has stopped at a transaction whose number its binary log has
+/// reached already (error 1950). Another start executes that transaction again, and fails again.
+bool has_logged_next_gtid(const ServerFacts& self);
 
 /// What a host with rebuild=auto says of its defect, in the attribute "rebuild".
 struct RebuildReport {

@@ -245,6 +245,17 @@ Transactions Transactions::of_writers() const
         MariadbHistory{mariadb->position.only(by_writers), mariadb->state.only(by_writers)});
 }
 
+std::uint64_t Transactions::highest_billion() const
+{
+    std::uint64_t highest = 0;
+    if (const auto* mariadb = std::get_if<MariadbHistory>(&value_)) {
+        for (const auto& [domain, last] : mariadb->position.domains()) {
+            highest = std::max(highest, is_closed_domain(domain, last.server) ? 0 : last.sequence);
+        }
+    }
+    return highest - highest % numbers_between_gaps;
+}
+
 Transactions Transactions::without_closed_beyond(const Transactions& other) const
 {
     const auto mariadb = both_as<MariadbHistory>(value_, other.value_);

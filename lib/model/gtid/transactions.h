@@ -118,6 +118,10 @@ public:
     [[nodiscard]] bool
     beyond_has_writes_of(const ServerIdentity& server, const Transactions& other) const;
 
+    /// MariaDB: the highest sequence number of a writer, rounded down to a billion (number_gap.h).
+    /// 0 on MySQL.
+    [[nodiscard]] std::uint64_t highest_billion() const;
+
     bool operator==(const Transactions&) const = default;
 
 private:

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace mmm::model {
 namespace {
@@ -56,6 +57,10 @@ void list_crash_fields(auto& table, auto& crash)
     table.field("tables", crash.tables, FieldFormat{print_table_names, parse_table_names});
     table.field_if_set("unsynced", crash.was_unsynced);
     table.field_if_set("power", crash.lost_power_at);
+    table.field_if_set("sequences", crash.has_sequences);
+    table.field_if_set("xa", crash.has_unknown_xa);
+    table.field_if_set("altered", crash.altered, FieldFormat{print_table_names, parse_table_names});
+    table.field_if_set("emptied", crash.emptied, FieldFormat{print_table_names, parse_table_names});
 }
 
 } // namespace
@@ -95,6 +100,36 @@ std::optional<UncheckedTables> UncheckedTables::parse(std::string_view text)
     return reader.damaged().empty() ? std::optional(crash) : std::nullopt;
 }
 
+bool UncheckedTables::is_of_crash() const
+{
+    return !tables.empty() || was_unsynced || has_sequences || has_unknown_xa || !altered.empty() ||
+           emptied.empty();
+}
+
+UncheckedTables UncheckedTables::merged_with(const UncheckedTables& earlier) const
+{
+    auto all = *this;
+    all.tables = tables.empty() ? earlier.tables : tables;
+    all.was_unsynced = was_unsynced || earlier.was_unsynced;
+    all.lost_power_at = std::max(lost_power_at, earlier.lost_power_at);
+    all.has_sequences = has_sequences || earlier.has_sequences;
+    all.has_unknown_xa = has_unknown_xa || earlier.has_unknown_xa;
+    all.emptied = emptied.empty() ? earlier.emptied : emptied;
+    std::ranges::copy_if(earlier.altered, std::back_inserter(all.altered), [&](const auto& name) {
+        return !contains(altered, name);
+    });
+    return all;
+}
+
+std::vector<std::string> first_tables(std::vector<std::string> names, std::size_t count)
+{
+    if (names.size() > count) {
+        names.resize(count);
+        names.emplace_back(further_tables);
+    }
+    return names;
+}
+
 std::string describe_difference(const LastComparison& comparison)
 {
     if (comparison.has_reused_gtids) {
@@ -116,10 +151,30 @@ std::string describe_crash(const UncheckedTables& crash)
         return "its server has crashed while it did not sync each commit, so its tables may differ "
                "from those of the other hosts";
     }
+    const auto of_memory = cat("its MEMORY tables (", join(crash.emptied, ", "), ")");
+    if (!crash.is_of_crash()) {
+        return cat(
+            "the start of its server has emptied ",
+            of_memory,
+            "; if other hosts have rows there, TRUNCATE these tables on the writer, or make them "
+            "InnoDB tables there and clone this host");
+    }
+    std::vector<std::string> parts;
+    const auto add = [&](bool is_in_doubt, std::string part) {
+        if (is_in_doubt) {
+            parts.push_back(std::move(part));
+        }
+    };
+    add(!crash.tables.empty(), cat("its MyISAM and Aria tables (", join(crash.tables, ", "), ")"));
+    add(crash.has_sequences, "its sequences");
+    add(crash.has_unknown_xa, "its prepared XA transactions");
+    add(!crash.altered.empty(),
+        cat("the tables of its last DDL statements (", join(crash.altered, ", "), ")"));
+    add(!crash.emptied.empty(), of_memory);
     return cat(
-        "its server has crashed, so its MyISAM and Aria tables (",
-        join(crash.tables, ", "),
-        ") may differ from those of the other hosts");
+        "its server has crashed, so ",
+        parts.empty() ? "its tables" : join(parts, " and "),
+        " may differ from those of the other hosts");
 }
 
 std::string describe_doubt_of_data(

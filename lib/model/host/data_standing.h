@@ -48,6 +48,9 @@ struct LastComparison {
 ///   and is in no binary log.
 /// - All tables after a crash of a server that did not sync each commit. InnoDB and the binary log
 ///   may have lost different commits.
+/// - Sequences and prepared XA transactions after a crash, and the tables of a DDL statement that a
+///   writer may have executed without logging it.
+/// - MEMORY tables after any start.
 /// - Tables that somebody has written on the read-only master. Over the ring such a row replaces
 ///   the writer's, while the writer's replaces it.
 struct UncheckedTables {
@@ -56,11 +59,28 @@ struct UncheckedTables {
     bool was_unsynced = false;       ///< concerns all tables
     /// When the agent noticed a loss of power, which takes confirmed rows from such tables; or 0.
     std::int64_t lost_power_at = 0;
+    bool has_sequences = false;
+    bool has_unknown_xa = false;
+    /// As the server's files name them. The schema alone stands for a table that is gone.
+    std::vector<std::string> altered = {};
+    std::vector<std::string> emptied = {}; ///< the first few MEMORY tables
+
+    /// False if only MEMORY tables are in doubt.
+    [[nodiscard]] bool is_of_crash() const;
+
+    /// Keeps the doubts of an earlier start.
+    [[nodiscard]] UncheckedTables merged_with(const UncheckedTables& earlier) const;
 
     [[nodiscard]] std::string to_text() const;
     static std::optional<UncheckedTables> parse(std::string_view text);
     bool operator==(const UncheckedTables&) const = default;
 };
+
+/// Ends a list of tables that was cut short.
+constexpr std::string_view further_tables = "further tables";
+
+/// The first of the names, and further_tables for the rest.
+std::vector<std::string> first_tables(std::vector<std::string> names, std::size_t count);
 
 /// What follows the name of a host with LastComparison::is_inherited.
 constexpr std::string_view inherited_data_words =

@@ -78,7 +78,7 @@ public:
         leave_source();
         apply_without_acknowledgement();
         if (leaves_out_numbers()) {
-            plan_.steps.emplace_back(LeaveOutNumbers{});
+            plan_.steps.emplace_back(LeaveOutNumbers{rules_.highest_billion});
         }
         verdict_.open(stopped_);
         return std::move(plan_);
@@ -532,7 +532,8 @@ private:
     /// MySQL gives the numbers that are free, whatever comes behind them.
     [[nodiscard]] bool leaves_out_numbers() const
     {
-        return rules_.has_lost_own && self_.facts->family == ServerFamily::mariadb;
+        return (rules_.has_lost_own || have_.highest_billion() < rules_.highest_billion) &&
+               self_.facts->family == ServerFamily::mariadb;
     }
 
     /// A link to a host that does not answer, or that is no master, ends here: what a dead writer

@@ -64,6 +64,8 @@ struct PromotionRules {
     bool has_all_it_wrote = false;
     /// True if `self` wrote transactions as the writer that are no longer in its binlog.
     bool has_lost_own = false;
+    /// The cluster's Transactions::highest_billion(), also of data that it has given up.
+    std::uint64_t highest_billion = 0;
     /// True if `self` has LastComparison::is_inherited.
     bool has_inherited_data = false;
     /// What is on record about the rows of `self`, with durability=lossless.

@@ -282,7 +282,9 @@ std::optional<Gap> gap_of_rows(const PromotionView& view)
                                         false})
                               : std::nullopt;
     }
-    const auto doubt = term ? describe_doubt_of_data(view.rules.comparison, crash) : "";
+    // The rows of MEMORY tables end with the writer's server, so nothing is won by waiting for it.
+    const auto lasting = crash && crash->is_of_crash() ? crash : std::nullopt;
+    const auto doubt = term ? describe_doubt_of_data(view.rules.comparison, lasting) : "";
     return doubt.empty() ? std::nullopt
                          : std::optional(
                                Gap{cat(self, " may lack committed rows: ", doubt),

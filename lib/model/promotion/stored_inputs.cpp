@@ -154,6 +154,10 @@ private:
         if (own) {
             rules.reports[self.name] = own->notes.report();
             rules.has_lost_own = own->notes.must_leave_gap(self.facts->executed);
+            if (self.facts->family == ServerFamily::mariadb) {
+                rules.highest_billion =
+                    parse_number<std::uint64_t>(kept_text_of("highest", own)).value_or(0);
+            }
         }
         const auto comparison = LastComparison::parse(kept_text_of("compared", own));
         rules.has_inherited_data = comparison && comparison->is_inherited;

@@ -137,22 +137,32 @@ void check_password_length(
     }
 }
 
-/// A restart empties them on that host alone, and replicas stop at the next change of a lost row.
-void check_memory_tables(Findings& findings, const PreflightHost& self)
+std::string some_tables(std::vector<std::string> names)
 {
     constexpr std::size_t shown = 5;
-    auto names = self.settings->memory_tables;
-    if (names.empty()) {
-        return;
-    }
     const auto count = names.size();
     names.resize(std::min(count, shown));
-    findings.warn(
-        cat("tables with ENGINE=MEMORY are empty after a restart of this server, and then differ "
+    return cat(join(names, ", "), count > shown ? cat(" and ", count - shown, " more") : "");
+}
+
+void check_kinds_of_tables(Findings& findings, const PreflightHost& self)
+{
+    // A restart empties them on that host alone, and replicas stop at the next change of a lost
+    // row.
+    if (const auto& names = self.settings->memory_tables; !names.empty()) {
+        findings.warn(cat(
+            "tables with ENGINE=MEMORY are empty after a restart of this server, and then differ "
             "from the writer's: ",
-            join(names, ", "),
-            count > shown ? cat(" and ", count - shown, " more") : "",
+            some_tables(names),
             "; ALTER TABLE ... ENGINE=InnoDB"));
+    }
+    if (const auto& names = self.settings->cascades_to_virtual; !names.empty()) {
+        findings.warn(
+            cat("MariaDB's replicas crash when a REPLACE of several rows cascades to an index on a "
+                "virtual column, as in ",
+                some_tables(names),
+                "; make these columns STORED"));
+    }
 }
 
 /// The server prefers these to the options with which the agent starts it.
@@ -382,7 +392,7 @@ std::vector<Fault> preflight_faults(
     if (self.settings) {
         check_variables(findings, self, Rules::all);
         check_password_length(findings, self, setup);
-        check_memory_tables(findings, self);
+        check_kinds_of_tables(findings, self);
         check_persisted(findings, self);
         check_auto_increment(findings, self, peers);
         for (const auto& peer : peers) {
@@ -406,7 +416,7 @@ std::vector<Fault> promise_faults(const PreflightHost& self)
 {
     Findings findings(self);
     check_variables(findings, self, Rules::watched);
-    check_memory_tables(findings, self);
+    check_kinds_of_tables(findings, self);
     check_persisted(findings, self);
     check_unread(findings, self);
     return std::move(findings).take();

@@ -23,6 +23,9 @@ struct ServerSettings {
     std::vector<std::string> privileges;
     /// "schema.table" of each MEMORY table that the agent's account can see.
     std::vector<std::string> memory_tables = {};
+    /// MariaDB: the tables with an index on a virtual column, which a foreign key's cascade
+    /// changes.
+    std::vector<std::string> cascades_to_virtual = {};
     /// The schema names and the "schema.table" names, without the system schemas. No value if the
     /// server did not list them.
     std::optional<std::vector<std::string>> tables = std::nullopt;

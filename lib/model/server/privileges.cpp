@@ -30,9 +30,10 @@ constexpr auto mariadb = ServerFamily::mariadb;
 constexpr auto mysql = ServerFamily::mysql;
 
 constexpr std::string_view for_copies = "BACKUP_ADMIN";
+constexpr std::string_view for_xa = "XA transactions after a crash; the cluster runs without it";
 
 /// 8.0 split SUPER up; so did MariaDB 10.5, and 11.0 took out of SUPER what has a name of its own.
-constexpr std::array<Need, 26> agent_needs{{
+constexpr std::array<Need, 28> agent_needs{{
     {mariadb, "BINLOG MONITOR", "position and content of the binary log"},
     {mariadb, "SLAVE MONITOR", "state of replication, content of the relay log"},
     {mariadb, "PROCESS", "sessions and open transactions of clients"},
@@ -46,6 +47,7 @@ constexpr std::array<Need, 26> agent_needs{{
      "ending clients' sessions, logging in when max_connections is reached"},
     {mariadb, "BINLOG ADMIN", "changes to events stay out of the binary log (sql_log_bin)"},
     {mariadb, "SET USER", "an event keeps its definer", Capability::narrow_super},
+    {mariadb, "BINLOG REPLAY", for_xa, Capability::narrow_super},
     {mariadb, "SUPER", "switching the event scheduler; no lesser privilege does"},
 
     {mysql, "REPLICATION CLIENT", "state of replication, position of the binary log"},
@@ -86,6 +88,7 @@ constexpr std::array<Need, 26> agent_needs{{
      "ALLOW_NONEXISTENT_DEFINER",
      "an event keeps a definer that was dropped",
      Capability::any_definer_privilege},
+    {mysql, "XA_RECOVER_ADMIN", for_xa, Capability::dynamic_privileges},
     {mysql,
      for_copies,
      "copying the host's data (mmm_clone, mmm_backup)",
@@ -286,7 +289,7 @@ missing_privileges(const ServerSeries& series, const std::vector<std::string>& g
     auto privileges = not_granted(agent_privileges(series), granted);
     std::erase_if(privileges, [](const Privilege& privilege) {
         return is_for_copies(privilege) || privilege.why == for_expiry ||
-               privilege.why == for_comparison;
+               privilege.why == for_comparison || privilege.why == for_xa;
     });
     return privileges;
 }

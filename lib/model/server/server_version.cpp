@@ -37,6 +37,7 @@ constexpr std::array introductions{
     Introduction{Capability::online_filters, {5, 7, 3}, {10, 0, 0}},
     Introduction{Capability::crash_safe_workers, {5, 7, 0}, {10, 0, 0}},
     Introduction{Capability::workers_for_mixed_engines, {5, 6, 0}, {10, 6, 0}},
+    Introduction{Capability::crash_safe_xa, {8, 0, 30}, no_release},
     Introduction{Capability::write_sets, {8, 0, 2}, no_release},
     Introduction{Capability::write_sets_by_default, {8, 2, 0}, no_release},
     Introduction{Capability::aborts_at_binlog_error, {5, 7, 7}, no_release},

@@ -27,6 +27,7 @@ enum class Capability {
     online_filters,              ///< replication filters can be changed without a restart
     crash_safe_workers,          ///< parallel appliers go on after a crash
     workers_for_mixed_engines,   ///< no error 1950 when a transaction mixes engines
+    crash_safe_xa,               ///< crash recovery finishes XA statements as the log has them
     write_sets,             ///< the binary log can tell which transactions change the same rows
     write_sets_by_default,  ///< it always does, and workers keep the order of commits
     aborts_at_binlog_error, ///< binlog_error_action is ABORT_SERVER by default

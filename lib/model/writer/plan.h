@@ -129,6 +129,8 @@ struct TakeOverEvents {
 /// replica that still has the lost transactions would mistake new ones for them. Replication must
 /// be stopped.
 struct LeaveOutNumbers {
+    std::uint64_t highest_billion = 0; ///< the gap goes beyond these numbers too
+
     bool operator==(const LeaveOutNumbers&) const = default;
 };
 

@@ -229,7 +229,8 @@ private:
                 .engine = rows->text(row, "engine"),
                 .versioning = rows->text(row, "type") == "SYSTEM VERSIONED"
                                   ? model::Versioning::by_time
-                                  : model::Versioning::none};
+                                  : model::Versioning::none,
+                .is_sequence = rows->text(row, "type") == "SEQUENCE"};
         }
         return {};
     }

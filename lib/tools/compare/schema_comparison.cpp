@@ -171,6 +171,7 @@ private:
             if (changed.contains(object) || (!is_on_both && !stays_one_sided(host, object))) {
                 host.found.omissions.push_back(
                     {object, "its definition was changed during the comparison"});
+                leave_out(host.found, {.name = object.name, .engine = ""});
             } else if (reference_.missing_privileges != host.server.missing_privileges) {
                 host.found.omissions.push_back(
                     {object, "the account sees other parts of it on the two servers"});
@@ -215,8 +216,9 @@ private:
             const bool has_rows = table != wanted.tables.end() && table->second.has_own_rows();
             const auto theirs = own.tables.find(object.name);
             if (!selects(object)) {
-                found.covers_crash =
-                    found.covers_crash && !(has_rows && table->second.lacks_transactions());
+                if (has_rows) {
+                    leave_out(found, table->second);
+                }
             } else if (
                 has_rows && theirs != own.tables.end() &&
                 theirs->second.columns == table->second.columns &&
@@ -262,8 +264,14 @@ private:
         }
     }
 
-    static void
-    note_outcome(ComparedHost& host, const model::StoredTable& table, TableOutcome& outcome)
+    void leave_out(model::HostComparison& found, const model::StoredTable& table) const
+    {
+        found.covers_crash = found.covers_crash && !in_doubt_.is_of_crash(table);
+        found.covers_memory = found.covers_memory && table.engine != "MEMORY";
+    }
+
+    void
+    note_outcome(ComparedHost& host, const model::StoredTable& table, TableOutcome& outcome) const
     {
         const SchemaObject object{table.name};
         auto& found = host.found;
@@ -275,7 +283,7 @@ private:
         }
         if (!outcome.omission.empty()) {
             found.omissions.push_back({object, outcome.omission});
-            found.covers_crash = found.covers_crash && !table.lacks_transactions();
+            leave_out(found, table);
         }
         found.rows += outcome.rows;
         if (outcome.end) {

@@ -200,8 +200,13 @@ private:
             return {};
         }
         if (table_.engine == "MEMORY") {
-            outcome.omission =
-                "its rows differ, but a MEMORY table is emptied whenever a server starts";
+            is_quick_ = true;
+            const auto match = compare_locked(*outcome.host, "TRUE");
+            RETURN_IF_ERROR(match);
+            if (*match != Match::equal) {
+                outcome.omission =
+                    "its rows differ, but a MEMORY table is emptied whenever a server starts";
+            }
             return {};
         }
         if (table_.key.empty()) {

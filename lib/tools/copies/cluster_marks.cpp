@@ -128,6 +128,24 @@ Result<> note_restore(const ThisHost& host, const model::RestoreNote& note)
     return set_on_nodes(host, "restored", note.to_text());
 }
 
+Result<> note_highest_billion(const ThisHost& host, std::uint64_t billion)
+{
+    for (const auto& text : values_on_nodes(host, "highest")) {
+        billion = std::max(billion, parse_number<std::uint64_t>(text).value_or(0));
+    }
+    // The hosts renew their attributes only twice a minute.
+    const auto settings = mysql::configured_settings(host.roles.definition);
+    if (const auto writer = host.roles.writer(); !writer.empty()) {
+        const auto seen = mysql::observe_hosts(settings, {writer}, for_a_tool()).front();
+        billion =
+            std::max(billion, seen.facts.value_or(model::ServerFacts{}).executed.highest_billion());
+    }
+    if (const auto data = mysql::read_host_notes(host.roles.database).value_or({}).data) {
+        billion = std::max(billion, data->executed.highest_billion());
+    }
+    return billion == 0 ? Result<>() : set_on_nodes(host, "highest", cat(billion));
+}
+
 std::string events_of_cluster(const ThisHost& host)
 {
     model::EventRecord recorded;

@@ -30,6 +30,10 @@ std::optional<model::RestoreNote> last_restore(const ThisHost& host);
 
 Result<> note_restore(const ThisHost& host, const model::RestoreNote& note);
 
+/// Before data goes back in time: raises each host's attribute "highest" to this number, and to
+/// what the cluster knows, so that the next writer skips all GTIDs that are given up.
+Result<> note_highest_billion(const ThisHost& host, std::uint64_t billion);
+
 /// Which scheduled events run, as the text of a model::EventRecord. A replica's data does not tell.
 std::string events_of_cluster(const ThisHost& host);
 

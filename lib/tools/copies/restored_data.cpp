@@ -102,6 +102,16 @@ Result<> Restoration::choose()
     }
     plan_ = std::move(*plan);
     pages_ = archive->pages;
+    for (const auto& each : list->backups) {
+        highest_billion_ = std::max(highest_billion_, each.position.transactions.highest_billion());
+    }
+    // A backup can be restored without its archive, even if that is damaged.
+    const auto known = reads_archive
+                           ? archive->index
+                           : read_archive_head(store_).value_or({}).value_or(model::ArchiveIndex{});
+    for (const auto& piece : known.pieces) {
+        highest_billion_ = std::max(highest_billion_, piece.after.highest_billion());
+    }
     if (!backup().partial.empty()) {
         warnings_.push_back(
             cat(backup().name,

@@ -52,6 +52,9 @@ public:
 
     [[nodiscard]] const model::Backup& backup() const { return plan_.chain.back(); }
 
+    /// The model::Transactions::highest_billion() of all backups, and of the archive.
+    [[nodiscard]] std::uint64_t highest_billion() const { return highest_billion_; }
+
     /// Errors: refused when the data cannot take the place of the host's: there is no room, or the
     /// backups would go with the old data.
     [[nodiscard]] Result<RestorePlace> place_among(const DataPlaces& places, bool discards) const;
@@ -99,6 +102,7 @@ private:
     IndexPages pages_;
     std::vector<std::string> logs_;
     LogSpool spool_;
+    std::uint64_t highest_billion_ = 0;
     std::vector<std::string> warnings_;
 };
 

@@ -11,7 +11,9 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/binlog_archive.h"
 #include "lib/node/note_store.h"
+#include "ocf-agent/mysql/host/last_ddl.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
@@ -73,19 +75,28 @@ Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings)
     if (!has_crashed || !environment.promotable) {
         return {};
     }
-    const auto tables = find_tables_without_transactions(settings.datadir).value_or({});
-    const bool was_unsynced = notes && notes->may_lack_commits(this_boot());
-    if (!was_unsynced && tables.empty()) {
-        return {}; // the monitor reports a data directory that cannot be read
+    // The monitor reports a data directory that cannot be read.
+    model::UncheckedTables crash{
+        .tables = find_tables_without_transactions(settings.datadir).value_or({}),
+        .was_unsynced = notes && notes->may_lack_commits(this_boot())};
+    crash.lost_power_at = has_lost_power && !crash.tables.empty() ? wall_clock() : 0;
+    if (const auto log = crashed_log_file(environment.resource)) {
+        crash.altered = find_tables_of_last_ddl(settings.datadir, *log);
     }
+    return note_unchecked_tables(call, crash);
+}
+
+Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables found)
+{
+    if (found == model::UncheckedTables{}) {
+        return {};
+    }
+    const auto& environment = call.environment;
     const auto text = read_own_mark(call, "crashed");
     RETURN_IF_ERROR(text);
-    const auto earlier = model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{});
-    const model::UncheckedTables crash{
-        wall_clock(),
-        tables,
-        was_unsynced || earlier.was_unsynced,
-        has_lost_power && !tables.empty() ? wall_clock() : earlier.lost_power_at};
+    found.at = wall_clock();
+    const auto crash =
+        found.merged_with(model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{}));
     log::warning(cat(environment.node, ": ", model::describe_crash(crash)));
     RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
         model::attribute_name("crashed", environment.resource),

@@ -4,6 +4,7 @@
 // (lib/model/host/data_standing.h).
 #pragma once
 
+#include "lib/model/host/data_standing.h"
 #include "lib/model/server/server_facts.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
@@ -14,10 +15,13 @@
 
 namespace mmm::mysql {
 
-/// Call this before the server starts. If the server has crashed, and has tables without
-/// transactions or did not sync its commits, records in the cluster that its tables are in doubt.
+/// Call this before the server starts. If the server has crashed, records in the cluster which of
+/// its tables are in doubt, as far as its files and the notes tell.
 /// Errors: those of Pacemaker's tools. The start of the server would remove the signs of the crash.
 Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings);
+
+/// Adds these doubts to that record, if there are any. Errors: those of Pacemaker's tools.
+Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables found);
 
 /// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.
 CachedDifference ask_for_difference(

@@ -17,6 +17,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/host/started_tables.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -124,6 +125,9 @@ void renew_notes(
     const auto data = with_end_of_log(own_data(call, settings, facts), log);
     const auto noted = note_syncs(resource, unsynced_of(settings, log));
     judge_notes(settings, noted ? note_data(resource, data, has_writer) : noted);
+    if (const auto kept = keep_highest_billion(call, facts.executed); !kept) {
+        log::info(kept.error().message); // the next renewal does it
+    }
     const auto compared = read_agent_state(resource).notes.compared == situation
                               ? Result<>()
                               : compare_with_cluster(call, settings, facts);
@@ -169,6 +173,7 @@ void keep_notes(
     const auto* noted = notes->data && !notes->is_data_unknown ? &*notes->data : nullptr;
     // The notes were removed, or somebody else has started the server.
     if (!is_noted_as_running(*notes) || (noted != nullptr && noted->files != data.files)) {
+        log::failure(check_started_tables(call, settings, server));
         judge_notes(settings, check_started_server(call, settings, server));
         update_agent_state(resource, [](AgentState& state) {
             state.notes.compared.clear();

@@ -5,6 +5,7 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
@@ -30,6 +31,7 @@ constexpr auto kept_attributes = std::to_array<model::Stored>(
      "backups",
      "backups-home",
      "restored",
+     "highest",
      "taken-over"});
 
 Result<std::string> read_own_attribute(const ocf::Call& call, model::Stored what)
@@ -112,6 +114,22 @@ Result<> keep_attributes(const ocf::Call& call)
             call.deadline.within(tool_budget)));
     }
     return !kept->empty() && present->empty() ? write_own_attribute(call, name, "") : Result<>();
+}
+
+Result<> keep_highest_billion(const ocf::Call& call, const model::Transactions& executed)
+{
+    const auto& resource = call.environment.resource;
+    const auto name = model::attribute_name("highest", resource);
+    const auto is_higher = [billion = executed.highest_billion()](const std::string& text) {
+        return billion > parse_number<std::uint64_t>(text).value_or(0);
+    };
+    if (!is_higher(read_host_notes(resource).value_or({}).attributes[name])) {
+        return {};
+    }
+    const auto stored = read_own_attribute(call, "highest");
+    RETURN_IF_ERROR(stored);
+    return is_higher(*stored) ? write_own_attribute(call, name, cat(executed.highest_billion()))
+                              : Result<>();
 }
 
 void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attributes)

@@ -7,6 +7,7 @@
 
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_view.h"
+#include "lib/model/gtid/transactions.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -25,5 +26,9 @@ void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attrib
 /// back. A host that was set offline must not replicate meanwhile, nor one that differs get
 /// readers.
 std::string with_swept_copy(const ocf::Call& call, model::Stored what, const std::string& text);
+
+/// Raises this host's attribute "highest" to what it has executed. Every host does so, and so the
+/// number outlasts the data, and the writer that has used it.
+Result<> keep_highest_billion(const ocf::Call& call, const model::Transactions& executed);
 
 } // namespace mmm::mysql

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
+#include "ocf-agent/mysql/steps/worker_care.h"
 
 #include <algorithm>
 #include <chrono>
@@ -29,21 +30,23 @@ constexpr milliseconds patience_with_locks{300};
 constexpr milliseconds until_next_report{500};
 constexpr std::chrono::milliseconds score_interval{50};
 
-Result<bool> applied_by(db::Server& server, const model::HostProgress& work, Deadline deadline)
+Result<bool> applied_by(
+    const ocf::Call& call, db::Server& server, const model::HostProgress& work, Deadline deadline)
 {
-    return work.goal_place.known() ? server.wait_until_place_applied(work.goal_place, deadline)
-                                   : server.wait_until_applied(work.goal, deadline);
+    return work.goal_place.known()
+               ? server.wait_until_place_applied(work.goal_place, deadline)
+               : wait_for_workers(call.environment.resource, server, work.goal, deadline);
 }
 
 Result<bool> wait_for_applier(
     const ocf::Call& call, db::Server& server, const model::HostProgress& work, Deadline deadline)
 {
-    auto applied = applied_by(server, work, deadline.within(patience_with_locks));
+    auto applied = applied_by(call, server, work, deadline.within(patience_with_locks));
     if (!applied || *applied) {
         return applied;
     }
     end_locks_of_clients(call, server);
-    return applied_by(server, work, deadline);
+    return applied_by(call, server, work, deadline);
 }
 
 /// Until then it would take the promotion for one that succeeded.

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/model/gtid/number_gap.h"
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/log_files.h"
@@ -17,6 +18,7 @@
 #include "ocf-agent/mysql/steps/event_takeover.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
 #include "ocf-agent/mysql/steps/handover.h"
+#include "ocf-agent/mysql/steps/worker_care.h"
 #include "ocf-agent/runtime/open_server.h"
 
 #include <algorithm>
@@ -246,11 +248,12 @@ public:
     }
 
     /// Clients wait for the writer, and the replicas that this is for are rare.
-    Result<> operator()(const model::LeaveOutNumbers&) const
+    Result<> operator()(const model::LeaveOutNumbers& step) const
     {
         const auto& resource = call_.environment.resource;
-        const auto left_out =
-            server_.leave_out_numbers(read_host_notes(resource).value_or({}).least_end_of_gap());
+        const auto left_out = server_.leave_out_numbers(std::max(
+            read_host_notes(resource).value_or({}).least_end_of_gap(),
+            model::end_of_gap(step.highest_billion)));
         if (left_out) {
             log::failure(change_notes(
                 resource, [&](model::HostNotes& notes) { notes.last_gap = *left_out; }));
@@ -308,8 +311,8 @@ private:
     {
         auto patience = Deadline::after(patience_with_source);
         for (auto interval = first_look;; interval = look_interval) {
-            auto applied =
-                server_.wait_until_applied(transactions, call_.deadline.within(interval));
+            auto applied = wait_for_workers(
+                settings_.resource, server_, transactions, call_.deadline.within(interval));
             if (!applied || *applied || call_.deadline.passed()) {
                 return applied_or_error(std::move(applied), transactions.to_text(), from);
             }

@@ -83,6 +83,16 @@ class APreflight(MysqlTest):
                     "GRANT SELECT ON app.* TO mmm_agent@localhost")
         self.assertIn("then differ from the writer's: app.sessions;", self.do(self.m1, "validate-all", level=10).log)
 
+    def test_warns_of_a_cascade_at_which_replicas_crash(self):
+        self.start()
+        child = "(p INT, v INT AS (p + 1) {}, KEY (v), FOREIGN KEY (p) REFERENCES app.parent (id) ON DELETE {})"
+        for host in (self.m1, self.m2):
+            host.sql("SET sql_log_bin = 0", "CREATE TABLE app.parent (id INT PRIMARY KEY)",
+                     "CREATE TABLE app.crashes " + child.format("VIRTUAL", "CASCADE"),
+                     "CREATE TABLE app.restricts " + child.format("VIRTUAL", "RESTRICT"),
+                     "CREATE TABLE app.stores " + child.format("STORED", "CASCADE"))
+        self.assertIn("virtual column, as in app.crashes;", self.do(self.m1, "validate-all", level=10).log)
+
     def test_degrades_a_writer_and_leaves_it_open(self):
         self.m1.configure(sync_binlog=0)
         self.start()

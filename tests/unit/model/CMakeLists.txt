@@ -26,7 +26,7 @@ mmm_unit_test(model_log_test
     ALONE log/own_writes_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_binlog_test
-    SOURCES binlog/binlog_file_test.cpp
+    SOURCES binlog/binlog_file_test.cpp binlog/xa_recovery_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_term_test
     SOURCES term/record_epoch_test.cpp term/terms_test.cpp term/writer_record_test.cpp
@@ -42,6 +42,7 @@ mmm_unit_test(model_writer_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
     SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp following/ring_limit_test.cpp
+        following/worker_watch_test.cpp
     ALONE following/place_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test

@@ -48,6 +48,7 @@ struct StoredTable {
     std::vector<TableColumn> key = {};
     bool is_key_primary = false;
     Versioning versioning = Versioning::none;
+    bool is_sequence = false;
 
     /// False if the rows are nowhere, in other tables, or on other servers.
     [[nodiscard]] bool has_own_rows() const;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 namespace mmm::model {
 namespace {
@@ -224,19 +225,65 @@ void TablesInDoubt::add(
     const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash)
 {
     if (crash) {
-        are_those_without_transactions = true;
+        are_those_without_transactions = are_those_without_transactions || crash->is_of_crash();
+        are_sequences = are_sequences || crash->has_sequences;
+        are_those_in_memory = are_those_in_memory || !crash->emptied.empty();
+        is_xa = is_xa || crash->has_unknown_xa;
+        altered.insert(altered.end(), crash->altered.begin(), crash->altered.end());
         are_all = are_all || crash->was_unsynced;
     }
     if (comparison && comparison->result == DataResult::differs) {
         named.insert(named.end(), comparison->differing.begin(), comparison->differing.end());
         are_all = are_all || comparison->has_more || comparison->has_reused_gtids;
+        // Whoever ends such a transaction by hand may commit what the writer has rolled back.
+        if (contains(named, prepared_xa_object().to_text())) {
+            is_xa = true;
+            are_all = true;
+        }
     }
 }
 
 bool TablesInDoubt::has(const StoredTable& table) const
 {
-    return are_all || (are_those_without_transactions && table.lacks_transactions()) ||
+    return are_all || is_of_crash(table) || (are_those_in_memory && table.engine == "MEMORY") ||
            contains(named, SchemaObject{table.name}.to_text());
+}
+
+bool TablesInDoubt::is_of_crash(const StoredTable& table) const
+{
+    const auto name = SchemaObject{table.name}.to_text();
+    const bool is_plain = std::ranges::all_of(
+        name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '.'; });
+    // A file's name has codes such as "@002d" for all other characters.
+    const bool was_altered = std::ranges::any_of(altered, [&](const std::string& file) {
+        return file == name || file == further_tables ||
+               (!is_plain && file.find('@') != std::string::npos);
+    });
+    return was_altered || (are_those_without_transactions && table.lacks_transactions()) ||
+           (are_sequences && table.is_sequence);
+}
+
+SchemaObject prepared_xa_object()
+{
+    return {{"transactions", ""}, "prepared XA"};
+}
+
+std::optional<UncheckedTables> doubts_after_comparison(
+    const UncheckedTables& before,
+    const ComparisonReport& report,
+    const std::vector<HostComparison>& found)
+{
+    const auto ends_crash = [&](const HostComparison& host) {
+        return host.covers_crash &&
+               (!before.was_unsynced || (!report.is_limited && host.omissions.empty()));
+    };
+    if (!std::ranges::all_of(found, ends_crash)) {
+        return before;
+    }
+    if (before.emptied.empty() || std::ranges::all_of(found, &HostComparison::covers_memory)) {
+        return std::nullopt;
+    }
+    return UncheckedTables{.at = before.at, .tables = {}, .emptied = before.emptied};
 }
 
 std::optional<LastComparison> comparison_to_record(

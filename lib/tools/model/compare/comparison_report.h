@@ -38,8 +38,9 @@ struct HostComparison {
     std::uint64_t rows = 0;
     bool has_stopped =
         false; ///< it is apart because its SQL thread has failed, not by a quarantine
-    /// False if a MyISAM or Aria table was left out.
+    /// False if something was left out that a crash has put in doubt.
     bool covers_crash = true;
+    bool covers_memory = true; ///< false unless all MEMORY tables were found equal
 
     [[nodiscard]] DataResult result() const;
 };
@@ -52,6 +53,8 @@ struct ComparisonReport {
     std::int64_t seconds = 0;
     std::vector<HostComparison> hosts = {};
     std::vector<std::string> warnings = {}; ///< about recording the result
+    /// False if the tables that are in doubt on the reference were not asked for.
+    bool covers_reference = true;
 
     /// The worst of the hosts' results.
     [[nodiscard]] DataResult result() const;
@@ -65,6 +68,10 @@ struct TablesInDoubt {
     bool are_all = false;
     bool are_those_without_transactions = false;
     std::vector<std::string> named = {}; ///< SchemaObject::to_text()
+    bool are_sequences = false;
+    bool are_those_in_memory = false;
+    bool is_xa = false;                    ///< the prepared XA transactions are in doubt
+    std::vector<std::string> altered = {}; ///< UncheckedTables::altered
 
     /// Adds what is on record about one host.
     void
@@ -72,7 +79,20 @@ struct TablesInDoubt {
         const std::optional<UncheckedTables>& crash);
 
     [[nodiscard]] bool has(const StoredTable& table) const;
+
+    /// True if a crash stays in doubt while this table is not compared.
+    [[nodiscard]] bool is_of_crash(const StoredTable& table) const;
 };
+
+/// Stands for all prepared XA transactions in a comparison's results.
+SchemaObject prepared_xa_object();
+
+/// What stays on record of a crash or a start; empty if nothing does. `found` are the hosts that
+/// were compared for this one: itself, or all others for the writer.
+std::optional<UncheckedTables> doubts_after_comparison(
+    const UncheckedTables& before,
+    const ComparisonReport& report,
+    const std::vector<HostComparison>& found);
 
 std::string comparison_text(const ComparisonReport& report);
 std::string comparison_json(const ComparisonReport& report);

@@ -91,7 +91,9 @@ std::string why_data_is_partial(const Host& host)
     if (!host.filter.empty()) {
         return cat("its replication filters out changes (", host.filter, ")");
     }
-    if (auto doubt = describe_doubt_of_data(host.comparison, host.crash); !doubt.empty()) {
+    // No copy has the rows of MEMORY tables.
+    const auto crash = host.crash && host.crash->is_of_crash() ? host.crash : std::nullopt;
+    if (auto doubt = describe_doubt_of_data(host.comparison, crash); !doubt.empty()) {
         return doubt;
     }
     return std::string(host.has_inherited_data() ? inherited_data_words : "");

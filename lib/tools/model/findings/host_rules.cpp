@@ -247,6 +247,9 @@ std::string way_to_replicate(const Review& at, const Host& host)
             "wait: the agent starts replication again; if the error returns, SHOW PROCESSLIST on ",
             host.name);
     }
+    if (own != nullptr && has_logged_next_gtid(*own) && host.crash) {
+        return cat("mmm_clone ", host.name);
+    }
     if (own == nullptr || !found.defect) {
         return found.repair == Repair::call_person || host.why() == HostReason::failed_applier
                    ? cat(look,
@@ -260,7 +263,7 @@ std::string way_to_replicate(const Review& at, const Host& host)
                          word);
     }
     if (!has_stopped_at_difference(*own)) {
-        return cat("mmm_clone ", host.name); // a purged log, or damage
+        return cat("mmm_clone ", host.name); // a purged log, an XA transaction, or damage
     }
     if (has_stopped_at_definition(*own)) {
         return cat(

@@ -672,6 +672,17 @@ INSTANTIATE_TEST_SUITE_P(
             "remove the replication settings\n"
             "take over the scheduled events\n"},
         Scenario{
+            "LeavesOutTheNumbersThatTheClusterHasGivenUp",
+            Host("m2").has("0-1-100").follows("m1"),
+            {Host("m1").has("0-1-100"), s1("0-1-100")},
+            with(available(), [](PromotionRules& rules) { rules.highest_billion = 1'000'000'000; }),
+            "apply the rest of the relay log\n"
+            "stop replication\n"
+            "skip the GTID sequence numbers of lost transactions\n"
+            "make the server writable\n"
+            "remove the replication settings\n"
+            "take over the scheduled events\n"},
+        Scenario{
             "TellsOfOldData",
             Host("m2").has("0-1-40"),
             {silent("m1")},

@@ -22,8 +22,8 @@ class StoredInputs : public testing::Test {
 protected:
     StoredInputs()
     {
-        for (const auto what :
-             std::to_array<Stored>({"notes", "unproven", "bystander", "compared", "crashed"})) {
+        for (const auto what : std::to_array<Stored>(
+                 {"notes", "unproven", "bystander", "compared", "crashed", "highest"})) {
             stored_.attributes.add({what}, {});
         }
         stored_.attributes.add({"current"}, {{"slave1", "1"}});
@@ -134,6 +134,16 @@ TEST_F(RowsInDoubt, AreAGapAfterACrashWithMyisamTables)
 {
     stored_.attributes.add({"crashed"}, {{"M2", UncheckedTables{9, {"app.visits"}}.to_text()}});
     EXPECT_THAT(gaps(), HasSubstr("M2 may lack committed rows"));
+}
+
+TEST_F(RowsInDoubt, AreNoGapIfOnlyMemoryTablesWereEmptied)
+{
+    UncheckedTables restart{.at = 9, .tables = {}, .emptied = {"app.carts"}};
+    stored_.attributes.add({"crashed"}, {{"M2", restart.to_text()}});
+    EXPECT_THAT(gaps(), testing::Not(HasSubstr("M2 may lack committed rows")));
+    restart.has_unknown_xa = true;
+    stored_.attributes.add({"crashed"}, {{"M2", restart.to_text()}});
+    EXPECT_THAT(gaps(), HasSubstr("its prepared XA transactions"));
 }
 
 TEST_F(RowsInDoubt, AreNoGapOnTheLastWriterUnlessItHasLostPowerInItsTerm)

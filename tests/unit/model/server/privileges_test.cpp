@@ -63,7 +63,8 @@ TEST(TheAgent, NeedsWhatWasFoundByTrying)
         names_of(agent_privileges(series("mysql-9.7"))),
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, REPLICATION_SLAVE_ADMIN, "
         "SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, SET_ANY_DEFINER, "
-        "ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, "
+        "ALLOW_NONEXISTENT_DEFINER, XA_RECOVER_ADMIN, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, "
+        "LOCK TABLES, "
         "SELECT ON performance_schema.replication_applier_global_filters, SELECT ON mysql.user");
     EXPECT_EQ(
         names_of(agent_privileges(series("mysql-5.6"))),
@@ -79,7 +80,8 @@ TEST(TheAgent, NeedsWhatWasFoundByTrying)
         names_of(agent_privileges(series("mariadb-11.8"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
         "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SET USER, "
-        "SUPER, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, SELECT ON mysql.global_priv");
+        "BINLOG REPLAY, SUPER, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, SELECT ON "
+        "mysql.global_priv");
 }
 
 TEST(TheAgent, HasNoPrivilegeThatAVersionDoesNotKnow)
@@ -145,7 +147,8 @@ TEST(Accounts, AreMadeByStatementsOfTheirSeries)
         "of mmm_agent> PASSWORD EXPIRE NEVER;\n"
         "GRANT REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, "
         "REPLICATION_SLAVE_ADMIN, SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, "
-        "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, "
+        "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, XA_RECOVER_ADMIN, BACKUP_ADMIN, SELECT, SHOW "
+        "VIEW, TRIGGER, "
         "LOCK TABLES ON *.* TO "
         "'mmm_agent'@'localhost', "
         "'mmm_agent'@'192.168.0.%';\n"

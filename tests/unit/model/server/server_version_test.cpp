@@ -35,6 +35,7 @@ std::vector<CapabilityCase> capability_cases()
         {Capability::gtids_without_binary_log, {"5.7.4", "5.7.5"}, {"5.5.68", "10.0.0"}},
         {Capability::channels, {"5.7.5", "5.7.6"}, {"", ""}},
         {Capability::online_filters, {"5.7.2", "5.7.3"}, {"5.5.68", "10.0.0"}},
+        {Capability::crash_safe_xa, {"8.0.29", "8.0.30"}, {"", ""}},
         {Capability::crash_safe_workers, {"5.6.99", "5.7.0"}, {"5.5.68", "10.0.0"}},
         {Capability::workers_for_mixed_engines, {"5.5.99", "5.6.0"}, {"10.5.99", "10.6.0"}},
         {Capability::write_sets, {"8.0.1", "8.0.2"}, {"", ""}},

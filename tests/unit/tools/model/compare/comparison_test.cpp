@@ -29,6 +29,39 @@ TEST(TheTablesInDoubt, AreThoseThatDifferedOrThatACrashCanHaveChanged)
     EXPECT_TRUE(differed.has(visits)) << "the record does not name all that differed";
 }
 
+TEST(TheTablesInDoubt, IncludeSequencesMemoryTablesAndThoseOfTheLastDdl)
+{
+    const StoredTable numbers{.name = {"shop", "ids"}, .engine = "InnoDB", .is_sequence = true};
+    const StoredTable carts{.name = {"shop", "carts"}, .engine = "MEMORY"};
+    const StoredTable with_dash{.name = {"shop", "old-lines"}, .engine = "InnoDB"};
+    const auto those_of = [&](const UncheckedTables& crash) {
+        TablesInDoubt in_doubt;
+        in_doubt.add(std::nullopt, crash);
+        std::string names;
+        for (const auto& table : {numbers, carts, with_dash, two_part_key}) {
+            names += in_doubt.has(table) ? table.name.name + " " : "";
+        }
+        return names;
+    };
+    EXPECT_EQ(those_of({.tables = {}, .has_sequences = true}), "ids ");
+    EXPECT_EQ(those_of({.tables = {}, .emptied = {"shop.other"}}), "carts ");
+    EXPECT_EQ(those_of({.tables = {}, .altered = {"shop.lines"}}), "lines ");
+    EXPECT_EQ(those_of({.tables = {}, .altered = {"shop.old@002dlines"}}), "old-lines ");
+}
+
+TEST(AMemoryTableThatDiffers, KeepsOnlyItsOwnDoubt)
+{
+    const UncheckedTables crash{.at = 7, .tables = {"shop.visits"}, .emptied = {"shop.carts"}};
+    HostComparison found{"M2"};
+    EXPECT_EQ(doubts_after_comparison(crash, {}, {found}), std::nullopt);
+    found.covers_memory = false;
+    const auto left = doubts_after_comparison(crash, {}, {found}).value_or(crash);
+    EXPECT_FALSE(left.is_of_crash());
+    EXPECT_EQ(UncheckedTables::parse(left.to_text()), left);
+    found.covers_crash = false;
+    EXPECT_EQ(doubts_after_comparison(crash, {}, {found}), crash);
+}
+
 TEST(ARangeOfKeys, IsSpelledOutForTheIndex)
 {
     EXPECT_EQ(

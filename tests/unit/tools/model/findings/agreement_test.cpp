@@ -375,8 +375,10 @@ TEST(ANextStep, IsACloneOnlyForAKnownCauseAndNeverASkip)
             cloned.insert(error);
         }
     }
-    // Rows at which M2 has not stopped, and damaged tables.
-    EXPECT_EQ(cloned, (std::set{1032, 1062, 1451, 1452, 1034, 1194, 1195, 1712, 1812, 1877, 1932}));
+    // Rows at which M2 has not stopped, XA transactions in another state, and damaged tables.
+    EXPECT_EQ(
+        cloned,
+        (std::set{1032, 1062, 1451, 1452, 1397, 1440, 1034, 1194, 1195, 1712, 1812, 1877, 1932}));
 }
 
 TEST(AHostWithoutQuorum, DoesNotKnowOfTheWriter)
