@@ -113,11 +113,11 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	The writer moves that this node has recorded, newest last: when, from where to where, at whose
 	request, how long nobody could write, what may be missing. Needs no cluster.
 
-*restart* [*--pause*] [*--json*] _host_|*--all*
+*restart* [*--pause*] [*--empty-memory-tables*] [*--json*] _host_|*--all*
 	Restarts the server of one host, or of all: slaves first, each caught up before the next.
 	The writer role is moved away first, and each server writes its changed pages before its stop. Ends at the first host that does not return; run it again to
 	continue. *--pause* waits for Enter at each stopped host; without an answer the server stays
-	stopped. *why* shows which settings wait for a restart.
+	stopped. MEMORY tables that have rows need *--empty-memory-tables*. *why* shows which settings wait for a restart.
 
 *quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] [*--show-passwords*] _host_
 	On a quarantined host: lists the transactions that the writer lacks, by time, table and key. Each is

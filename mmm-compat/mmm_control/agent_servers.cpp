@@ -4,11 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
+#include "lib/base/text.h"
 #include "lib/db/buffer_pool.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/site_store.h"
+#include "lib/tools/model/stranded/row_statements.h"
 #include "lib/tools/observe/observer.h"
 
 #include <algorithm>
@@ -148,6 +150,34 @@ AgentServers::read_settings(const model::MmmView& roles, const std::string& host
     const auto help = command.empty() ? ProgramOutput() : run_program(command, deadline);
     RETURN_IF_ERROR(help);
     return model::without_defaults(std::move(running), help->standard_output);
+}
+
+Result<model::ServerMemory>
+AgentServers::read_memory(const model::MmmView& roles, const std::string& host, Deadline deadline)
+{
+    auto connection = mysql::log_in(mysql::configured_settings(roles.definition), host, deadline);
+    RETURN_IF_ERROR(connection);
+    const auto open =
+        connection->query("SHOW GLOBAL STATUS WHERE Variable_name IN ('Slave_open_temp_tables', "
+                          "'Replica_open_temp_tables')");
+    RETURN_IF_ERROR(open);
+    const auto tables = connection->query(
+        "SELECT TABLE_SCHEMA AS owner, TABLE_NAME AS name FROM information_schema.TABLES"
+        " WHERE ENGINE = 'MEMORY' AND TABLE_SCHEMA NOT IN ('information_schema', "
+        "'performance_schema')");
+    RETURN_IF_ERROR(tables);
+    model::ServerMemory memory{parse_number<std::uint64_t>(open->text(0, "Value")).value_or(0)};
+    for (std::size_t row = 0; row < tables->size(); ++row) {
+        // MySQL's TABLE_ROWS can be a day old.
+        const model::TableName name{tables->text(row, "owner"), tables->text(row, "name")};
+        const auto first =
+            connection->query(cat("SELECT 1 FROM ", model::sql_name(name), " LIMIT 1"));
+        RETURN_IF_ERROR(first);
+        if (!first->empty()) {
+            memory.memory_tables.push_back(cat(name.schema, ".", name.name));
+        }
+    }
+    return memory;
 }
 
 Result<model::MoveSituation> AgentServers::observe_move(

@@ -33,6 +33,9 @@ public:
     Result<model::RunningSettings>
     read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline) override;
 
+    Result<model::ServerMemory>
+    read_memory(const model::MmmView& roles, const std::string& host, Deadline deadline) override;
+
 private:
     cluster::PacemakerTools tools_;
     /// Each look goes on where the last one has ended.

@@ -56,6 +56,7 @@ struct Command {
     std::optional<std::chrono::seconds> watch = std::nullopt; ///< show, status --watch [SECONDS]
     bool yes = false;                                         ///< --yes: nobody is asked
     bool pause = false;                                       ///< restart --pause
+    bool empties_memory_tables = false;                       ///< restart --empty-memory-tables
     bool sql = false;                                         ///< quarantine --sql
     std::string login = {};                                   ///< quarantine --login FILE
     int hours = 6;                                            ///< report --hours N

@@ -330,6 +330,10 @@ void ControlDeclaration::add_promote_and_restart()
         {"--pause",
          "wait for Enter while each server is stopped, for instance to upgrade its packages"},
         &parsed_.pause);
+    add_option(
+        restart,
+        {"--empty-memory-tables", "restart although MEMORY tables have rows"},
+        &parsed_.empties_memory_tables);
     add_cold(restart);
     add_json(restart);
     add_argument(restart, "host", hosts());

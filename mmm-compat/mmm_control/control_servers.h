@@ -10,6 +10,7 @@
 #include "lib/model/server/cached_pages.h"
 #include "lib/tools/model/control/move_preview.h"
 #include "lib/tools/model/control/restart_changes.h"
+#include "lib/tools/model/control/restart_plan.h"
 
 #include <chrono>
 #include <memory>
@@ -57,6 +58,9 @@ public:
 
     virtual Result<model::RunningSettings>
     read_settings(const model::MmmView& roles, const std::string& host, Deadline deadline) = 0;
+
+    virtual Result<model::ServerMemory>
+    read_memory(const model::MmmView& roles, const std::string& host, Deadline deadline) = 0;
 };
 
 } // namespace mmm::control

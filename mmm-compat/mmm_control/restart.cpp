@@ -171,8 +171,26 @@ private:
                 return not_restarted(
                     cat("the host is ", to_text(host().state), ". Next: mmm_control why ", name));
             }
+            RETURN_IF_ERROR(check_memory());
         }
         return {};
+    }
+
+    /// A server that fails is restarted whatever it holds.
+    Result<> check_memory()
+    {
+        if (host().state != model::HostState::online) {
+            return {};
+        }
+        auto memory = context_.servers.read_memory(look_.roles, host_, soon());
+        if (!memory) {
+            return Error(memory.error()).during("could not query its temporary and MEMORY tables");
+        }
+        if (command_.empties_memory_tables) {
+            memory->memory_tables.clear();
+        }
+        auto obstacle = model::obstacle_in_memory(*memory, look_.roles);
+        return obstacle ? not_restarted(std::move(*obstacle)) : Result<>();
     }
 
     /// Of all hosts before the first one stops, so that the operator can still interrupt.
@@ -277,6 +295,7 @@ private:
         if (cluster_.interrupted() != 0) {
             return not_restarted("interrupted before its server was stopped");
         }
+        RETURN_IF_ERROR(check_memory());
         // Noted first and then looked at again: of two such commands one sees the other.
         auto free = mark(RestartPhase::stopping);
         free = free ? refresh_between_steps() : free;

@@ -198,11 +198,15 @@ private:
                 first_few(server.events),
                 "; ALTER EVENT ... DISABLE, or SET GLOBAL event_scheduler = ON");
         }
-        if (server.variable("binlog_format") == "STATEMENT") {
+        if (const auto format = server.variable("binlog_format");
+            format == "STATEMENT" || format == "MIXED") {
             plan_.warnings.push_back(
                 cat("the open sessions of ",
                     host.name,
-                    " keep binlog_format=STATEMENT until they end"));
+                    " keep binlog_format=",
+                    format,
+                    " until they end; a replica that is restarted or cloned before that lacks "
+                    "their temporary tables, so let the applications reconnect"));
         }
         if (server.is_on("rpl_semi_sync_master_enabled") ||
             server.is_on("rpl_semi_sync_source_enabled")) {

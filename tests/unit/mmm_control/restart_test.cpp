@@ -123,6 +123,24 @@ TEST_F(ARestart, FirstTellsWhatItUndoes)
         "\"500\"");
 }
 
+TEST_F(ARestart, IsRefusedWhileAnyReplicaHasTemporaryTables)
+{
+    servers.memories["M2"].temporary_tables = 2;
+
+    EXPECT_THAT(run("restart --all"), HasSubstr("'M2': a restart would lose 2 temporary tables"));
+    EXPECT_THAT(run("restart M2"), HasSubstr("end all sessions: mmm_control move_role writer M2"));
+    EXPECT_THAT(stopped, IsEmpty());
+}
+
+TEST_F(ARestart, EmptiesMemoryTablesOnlyIfToldSo)
+{
+    servers.memories["slave1"].memory_tables = {"shop.carts"};
+
+    EXPECT_THAT(run("restart slave1"), HasSubstr("would empty its MEMORY tables (shop.carts)"));
+    EXPECT_THAT(stopped, IsEmpty());
+    EXPECT_THAT(run("restart --empty-memory-tables slave1"), testing::StartsWith("OK"));
+}
+
 TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
 {
     EXPECT_EQ(run("restart --all"), "OK: Restarted slave1, M2, M1. The writer is on 'M2'.");

@@ -82,7 +82,14 @@ public:
         return settings[host];
     }
 
+    Result<model::ServerMemory> read_memory(
+        const model::MmmView& /*roles*/, const std::string& host, Deadline /*deadline*/) override
+    {
+        return memories[host];
+    }
+
     int asked = 0;
+    std::map<std::string, model::ServerMemory> memories;
     std::map<std::string, model::RunningSettings> settings;
     std::map<std::string, APoolState> pools;
     std::string writer_in_the_cluster;

@@ -357,4 +357,35 @@ WaitingSettings waiting_on(const ClusterView& view, const MmmView& roles, const 
                         : WaitingSettings();
 }
 
+std::optional<std::string> obstacle_in_memory(const ServerMemory& memory, const MmmView& roles)
+{
+    constexpr std::size_t most_named = 5;
+    if (memory.temporary_tables > 0) {
+        const auto role = std::ranges::find_if(roles.roles, &ClusterRole::follows_promoted);
+        const auto other = std::ranges::find_if(roles.hosts, [](const Host& host) {
+            return host.mode == HostMode::master && !host.promoted;
+        });
+        const bool can_move = role != roles.roles.end() && other != roles.hosts.end();
+        return cat(
+            "a restart would lose ",
+            memory.temporary_tables,
+            " temporary table",
+            memory.temporary_tables == 1 ? "" : "s",
+            " that its replication needs, because sessions on ",
+            roles.writer(),
+            " log statements, not rows. Let the applications reconnect",
+            can_move
+                ? cat(", or end all sessions: mmm_control move_role ", role->name, " ", other->name)
+                : "");
+    }
+    if (!memory.memory_tables.empty()) {
+        return cat(
+            "a restart would empty its MEMORY tables (",
+            join(first_tables(memory.memory_tables, most_named), ", "),
+            "), and the host would differ from the others. On the writer make them InnoDB tables, "
+            "or TRUNCATE them. If your init_file fills them again, add --empty-memory-tables");
+    }
+    return std::nullopt;
+}
+
 } // namespace mmm::model

@@ -58,6 +58,16 @@ Result<std::string> successor_for_restart(const RestartScene& scene, const Host&
 /// Why the server of the host must not be stopped now, with the next step.
 std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host);
 
+/// What a running server has only in its memory, and replication may still need.
+struct ServerMemory {
+    /// Of the writer's sessions that log statements, not rows.
+    std::uint64_t temporary_tables = 0;
+    std::vector<std::string> memory_tables = {}; ///< those that have rows
+};
+
+/// Why replication could not go on after a restart, with the next step.
+std::optional<std::string> obstacle_in_memory(const ServerMemory& memory, const MmmView& roles);
+
 /// Neither does the server run, nor does it start or stop, and the host has reported that. A report
 /// takes a second or two: after a quicker restart the ONLINE from before would pass for the new
 /// one.
