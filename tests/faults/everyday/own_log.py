@@ -103,3 +103,4 @@ def a_restart_leaves_the_writers_memory_tables_alone(scene):
     rows = scene.sql(scene.writer_, "SELECT COUNT(*) FROM app.sessions")
     assert rows == "3", f"the writer's table has {rows} rows of 3"
     scene.sql(scene.writer_, "DROP TABLE app.sessions")
+    scene.control("--strict", "compare")  # ends the warning about the emptied tables
