@@ -44,7 +44,7 @@ OLD_FAULTS = (
     OldFault(
         "numbers-are-given-again",
         "new transactions get the GTIDs of lost ones, and a replica that still has these takes them for the same",
-        ((PLAN, "return rules_.has_lost_own &&", "return self_.name.empty() &&"),)),
+        ((PLAN, "return (rules_.has_lost_own ||", "return self_.name.empty() && (rules_.has_lost_own ||"),)),
     OldFault(
         "closed-server-logs-as-the-writer",
         "FLUSH TABLES on the other master takes the number of the writer's next transaction, and replication stops",
