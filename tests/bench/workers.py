@@ -29,7 +29,8 @@ class Backlogs(LabCluster):
         with open(Lab.from_environment().path("passwords.json"), encoding="utf-8") as file:
             password = json.load(file)["app"]
         self.lab("client", "--", "sysbench", "oltp_update_non_index", f"--mysql-host={WRITER_IP}", "--mysql-user=app",
-                 "--mysql-db=app", f"--mysql-password={password}", f"--table-size={rows}", "--rand-type=uniform", *words)
+                 "--mysql-db=app", f"--mysql-password={password}", f"--table-size={rows}", "--rand-type=uniform",
+                 *words)
 
     def many_clients(self, rows):
         self._sysbench(rows, "--threads=64", f"--events={TRANSACTIONS}", "--time=0", "run")
@@ -50,8 +51,10 @@ class Backlogs(LabCluster):
 
     def seconds_to_apply(self, load):
         """With workers, and without. One host after the other, because they share the processors."""
-        settings = {self._other: "slave_parallel_mode=conservative", "slave1": "slave_parallel_mode=none"} \
-            if self._is_mariadb else {self._other: "replica_parallel_workers=64", "slave1": "replica_parallel_workers=1"}
+        if self._is_mariadb:
+            settings = {self._other: "slave_parallel_mode=conservative", "slave1": "slave_parallel_mode=none"}
+        else:
+            settings = {self._other: "replica_parallel_workers=64", "slave1": "replica_parallel_workers=1"}
         self._end_load()
         for node, setting in settings.items():
             self.wait_for(f"{node} to have all", lambda node=node: self._has_all(node), 300)
@@ -71,7 +74,8 @@ class Backlogs(LabCluster):
 LOADS = {
     "64 clients, 10,000 rows": lambda hosts: hosts.many_clients(10000),
     "64 clients, 20 rows": lambda hosts: hosts.many_clients(20),
-    "one client, REPLACE": lambda hosts: hosts.one_client("REPLACE app.stock (sku, n) VALUES ({sku}, {n})", TRANSACTIONS),
+    "one client, REPLACE": lambda hosts: hosts.one_client(
+        "REPLACE app.stock (sku, n) VALUES ({sku}, {n})", TRANSACTIONS),
     "one client, unique prefix": lambda hosts: hosts.one_client(
         "DELETE FROM app.pages; INSERT INTO app.pages (url) VALUES ('/page{n}')", TRANSACTIONS // 2),
 }
