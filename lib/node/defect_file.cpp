@@ -16,8 +16,14 @@ namespace {
 
 void list_defect_fields(auto& table, auto& defect)
 {
-    constexpr std::array<std::string_view, 6> kinds{
-        "no_data", "damage", "purged_log", "rows_differ", "rows_in_the_way", "quarantine"};
+    constexpr std::array<std::string_view, 7> kinds{
+        "no_data",
+        "damage",
+        "purged_log",
+        "xa_differs",
+        "rows_differ",
+        "rows_in_the_way",
+        "quarantine"};
     table.field("kind", defect.kind, as_words<model::Defect::Kind>(kinds));
     table.required_field("cause", defect.cause);
     table.field("seen_at_ms", defect.seen_at_ms);
