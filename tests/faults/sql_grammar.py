@@ -35,7 +35,7 @@ class Schema:
     def __init__(self, seed, features, server):
         self._chance = random.Random(f"schema {seed}")
         self._features = features
-        self._is_mariadb = server.startswith("mariadb")
+        self.is_mariadb = server.startswith("mariadb")
         self._has_only_hash_scan = server.startswith(("mysql-8.4", "mysql-9"))
         self._parents = []
         self.without_transactions = set()
@@ -62,7 +62,7 @@ class Schema:
             self.partitioned.append(name)
         elif self._has("myisam", 0.4):
             parts += ["PRIMARY KEY (id)", chance.choice(UNIQUE_KEYS)]
-            options = f"ENGINE={chance.choice(('MyISAM', 'Aria')) if self._is_mariadb else 'MyISAM'}"
+            options = f"ENGINE={chance.choice(('MyISAM', 'Aria')) if self.is_mariadb else 'MyISAM'}"
             self.without_transactions.add(name)
         else:
             parts += self._keys_of_innodb(name)
@@ -82,7 +82,7 @@ class Schema:
         parts = [primary, *chance.sample(UNIQUE_KEYS, chance.randint(0, 3)),
                  *chance.sample(OTHER_KEYS, chance.randint(0, 2))]
         if self._has("generated", 0.6):
-            may_be_virtual = not (self._is_mariadb and "foreign_keys" in self._features)
+            may_be_virtual = not (self.is_mariadb and "foreign_keys" in self._features)
             parts += [f"g INT AS (a * 10 + b) {chance.choice(('VIRTUAL', 'STORED')) if may_be_virtual else 'STORED'}",
                       chance.choice(("KEY (g)", "UNIQUE (g)"))]
         if self._has("full_text", 0.4):
@@ -184,7 +184,9 @@ class Client:
         prepare = f"XA PREPARE {xid}"
         end = self._chance.choices(([prepare, f"XA COMMIT {xid}"], [prepare, f"XA ROLLBACK {xid}"],
                                     [f"XA COMMIT {xid} ONE PHASE"]), (6, 1, 1))[0]
-        return [f"XA START {xid}", *self._changes(), f"XA END {xid}", *end]
+        # MySQL's replicas refuse an XA transaction that has a savepoint and no change.
+        first = [] if self._schema.is_mariadb else ["INSERT INTO audit (what) VALUES ('xa')"]
+        return [f"XA START {xid}", *first, *self._changes(), f"XA END {xid}", *end]
 
     def _temporary(self):
         return ["CREATE TEMPORARY TABLE IF NOT EXISTS batch (a INT, s VARCHAR(40))",
