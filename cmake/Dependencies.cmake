@@ -3,6 +3,7 @@
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 find_package(LibXml2 REQUIRED)
+find_package(ZLIB 1.2.9 REQUIRED)
 # Parses the command lines (lib/command); headers only.
 find_package(CLI11 2.1 REQUIRED)
 pkg_check_modules(NL REQUIRED IMPORTED_TARGET libnl-3.0)

@@ -4,7 +4,7 @@ mmm_library(mmm_base
     base/background.cpp base/cat.cpp base/confinement.cpp base/field_table.cpp base/file_lock.cpp base/file_passing.cpp
     base/guarded_path.cpp base/ip_address.cpp base/json.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp
     base/replace_file.cpp base/saved_text.cpp base/state_file.cpp base/subprocess.cpp base/whole_file.cpp
-    base/foreign_text.cpp base/program_start.cpp)
+    base/foreign_text.cpp base/program_start.cpp base/process_facts.cpp)
 
 add_subdirectory(command)
 add_subdirectory(model)

@@ -2,7 +2,8 @@
 mmm_library(mmm_ocf
     runtime/environment.cpp runtime/metadata.cpp runtime/open_server.cpp runtime/run_agent.cpp)
 target_link_libraries(mmm_ocf PUBLIC mmm_parameters)
-target_compile_definitions(mmm_ocf PRIVATE MMM_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(mmm_ocf PRIVATE MMM_VERSION="${PROJECT_VERSION}" MMM_OCF_DTD="${MMM_LIBEXEC_DIR}/ra-api-1.1.dtd")
+install(FILES runtime/ra-api-1.1.dtd DESTINATION ${MMM_LIBEXEC_DIR})
 
 # An agent is a small static library and a main, so that unit tests link all but the main. The
 # program must be called as Pacemaker's type is: the folder keeps equal names apart.

@@ -37,6 +37,7 @@ BuildRequires:  net-snmp-devel
 BuildRequires:  openssl-devel >= 1:3
 BuildRequires:  scdoc
 BuildRequires:  systemd-rpm-macros
+BuildRequires:  zlib-devel
 %if %{with check}
 BuildRequires:  gmock-devel >= 1.11
 BuildRequires:  gtest-devel >= 1.11
@@ -223,6 +224,7 @@ fi
 %dir %{mmm_libdir}
 %{mmm_libdir}/mmm_broker
 %{mmm_libdir}/mmm_mond
+%{mmm_libdir}/ra-api-1.1.dtd
 %dir %{_unitdir}/pacemaker.service.d
 %{_unitdir}/pacemaker.service.d/mmm-ha.conf
 %{_mandir}/man7/ocf_mmm_mysql.7*

@@ -33,11 +33,12 @@ enum class Errc {
 struct Error {
     Errc code = Errc::internal;
     std::string message;
+    unsigned number = 0; ///< of a database server or its client library; 0 for other errors
 
     /// Puts what was being done in front: "<what>: <message>".
     [[nodiscard]] Error during(std::string_view what) &&
     {
-        return Error{code, std::string(what) + ": " + message};
+        return Error{code, std::string(what) + ": " + message, number};
     }
 };
 

@@ -7,6 +7,7 @@
 #include "lib/db/mysql_answers.h"
 #include "lib/db/sessions.h"
 #include "lib/model/server/server_version.h"
+#include "lib/model/server/sql_name.h"
 
 #include <set>
 #include <vector>
@@ -55,11 +56,7 @@ std::vector<std::string> statements_of(const TryWork& work, const std::string& s
     }
     std::vector<std::string> statements;
     if (!work.database.empty()) {
-        std::string use = "USE `";
-        for (const char letter : work.database) {
-            use.append(letter == '`' ? 2 : 1, letter);
-        }
-        statements.push_back(use + "`");
+        statements.push_back(cat("USE ", model::sql_name(work.database)));
     }
     if (!work.statement.empty() && server_id == work.server_id) {
         statements.insert(statements.end(), {short_lock_waits, work.statement});

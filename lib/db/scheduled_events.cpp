@@ -4,25 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/sql_name.h"
 
 #include <utility>
 
 namespace mmm::db {
 
 namespace {
-
-/// `name` with its back-quotes doubled.
-std::string identifier(std::string_view name)
-{
-    std::string quoted = "`";
-    for (const char letter : name) {
-        quoted += letter;
-        if (letter == '`') {
-            quoted += letter;
-        }
-    }
-    return quoted + "`";
-}
 
 /// ALTER EVENT stores the character set and collation of the session that says it with the event,
 /// and by them its statements are understood.
@@ -139,9 +127,9 @@ set_scheduled_event(Connection& connection, const model::ScheduledEvent& event, 
         cat("ALTER DEFINER=",
             definer,
             " EVENT ",
-            identifier(event.schema),
+            model::sql_name(event.schema),
             ".",
-            identifier(event.name),
+            model::sql_name(event.name),
             enabled ? " ENABLE" : " DISABLE ON SLAVE");
     const auto language = read_language(connection, event);
     auto done =

@@ -78,6 +78,8 @@ struct Settings {
     bool rebuilds = false; ///< rebuild=auto
     /// How long planned work waits for running requests, and then for transactions; 0: no drain.
     std::chrono::milliseconds drain_time{1000};
+    /// No parameter: true for work that is repeated all the time (login_keeper.h).
+    bool is_routine = false;
 
     [[nodiscard]] bool is_master(std::string_view host) const;
 

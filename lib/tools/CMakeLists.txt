@@ -30,7 +30,7 @@ mmm_library(mmm_tools_model
     model/findings/holdbacks.cpp model/findings/tried_addresses.cpp model/findings/ordered_work.cpp
     model/control/restart_changes.cpp
     model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp)
-target_link_libraries(mmm_tools_model PUBLIC mmm_model)
+target_link_libraries(mmm_tools_model PUBLIC mmm_model PRIVATE ZLIB::ZLIB)
 
 mmm_library(mmm_tool_adapters
     adapters/backup_times_file.cpp adapters/catalog_queries.cpp adapters/corosync_tools.cpp adapters/dump_questions.cpp adapters/fencer.cpp

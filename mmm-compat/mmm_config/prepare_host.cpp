@@ -651,7 +651,7 @@ foreign_changes(const HostSituation& situation, const std::vector<HostStep>& ste
     const auto& variables = situation.server.variables;
     return model::changes_at_next_start(
         {{variables.begin(), variables.end()}, situation.origins},
-        model::parse_server_options(situation.defaults),
+        model::by_name(model::list_options(situation.defaults)),
         own);
 }
 

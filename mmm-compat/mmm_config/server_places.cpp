@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/server_options.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -36,20 +37,11 @@ std::string plain_path(std::string_view path)
     return std::string(path.substr(0, path.find_last_not_of('/') + 1));
 }
 
-/// The last value of an option in the output of --print-defaults, if that is an absolute path.
-std::string place_in(std::string_view defaults, std::string_view option, std::string_view otherwise)
+/// The last value of an option, if that is an absolute path.
+std::string place_in(const model::OptionList& options, std::string_view name, const char* otherwise)
 {
-    std::string_view found = otherwise;
-    for (auto at = defaults.find("--"); at != std::string_view::npos;) {
-        const auto next = defaults.find(" --", at);
-        const auto word = trim(defaults.substr(at, next - at));
-        const auto sign = word.find("=/");
-        auto name = std::string(word.substr(0, sign));
-        std::ranges::replace(name, '_', '-');
-        found = sign != std::string_view::npos && name == option ? word.substr(sign + 1) : found;
-        at = next == std::string_view::npos ? next : next + 1;
-    }
-    return plain_path(found);
+    const auto found = model::last_value(options, name).value_or("");
+    return plain_path(found.starts_with('/') ? found : otherwise);
 }
 
 std::string
@@ -70,8 +62,8 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         return {};
     }
     const bool is_debian = option_file == usual_option_file;
-    const auto defaults =
-        host.run({program, cat("--defaults-file=", option_file), "--print-defaults"}).value_or("");
+    const auto options = model::list_options(
+        host.run({program, cat("--defaults-file=", option_file), "--print-defaults"}).value_or(""));
     std::string lines;
     const auto add =
         [&](std::string_view directive, const std::string& place, std::string_view usual) {
@@ -85,11 +77,11 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         };
     add("mysql_cnf", option_file, usual_option_file);
     add("mysql_binary", program, is_debian ? usual_program : ""); // our RPMs have another default
-    add("mysql_datadir", place_in(defaults, "--datadir", usual_datadir), usual_datadir);
+    add("mysql_datadir", place_in(options, "datadir", usual_datadir), usual_datadir);
     add("mysql_socket",
-        place_in(defaults, "--socket", is_debian ? usual_socket : socket_of_rpms),
+        place_in(options, "socket", is_debian ? usual_socket : socket_of_rpms),
         usual_socket);
-    add("mysql_pidfile", place_in(defaults, "--pid-file", usual_pid_file), usual_pid_file);
+    add("mysql_pidfile", place_in(options, "pid_file", usual_pid_file), usual_pid_file);
     return lines;
 }
 
@@ -141,13 +133,10 @@ Result<> check_places(
 
 bool includes_settings(std::string_view option_file, const std::string& path)
 {
-    const auto folder = path.substr(0, path.rfind('/'));
-    return std::ranges::any_of(split(option_file, "\r\n"), [&](const std::string& line) {
-        const auto words = split(line);
-        return words.size() >= 2 &&
-               ((words[0] == "!includedir" && plain_path(words[1]) == folder) ||
-                (words[0] == "!include" && words[1] == path));
-    });
+    const auto included = model::includes_in(option_file);
+    return contains(included.files, path) ||
+           std::ranges::count(included.directories, path.substr(0, path.rfind('/')), plain_path) >
+               0;
 }
 
 } // namespace mmm::config_tool

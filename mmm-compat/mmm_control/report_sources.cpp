@@ -16,6 +16,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/node/read_options.h"
 #include "lib/tools/model/report/log_hours.h"
 
 #include <fcntl.h>
@@ -253,19 +254,20 @@ private:
 
     void add_server_options()
     {
-        const auto defaults = output_of(
-            {settings_.binary, cat("--defaults-file=", settings_.config), "--print-defaults"});
+        auto further = settings_.additional_parameters;
+        if (!settings_.log.empty()) {
+            further.insert(further.begin(), cat("--log-error=", settings_.log));
+        }
+        const auto options =
+            mysql::read_server_options(settings_.binary, settings_.config, further);
         std::string text;
-        for (const auto& [name, value] : model::parse_server_options(defaults.value_or(""))) {
+        for (const auto& [name, value] : model::by_name(options.value_or({}))) {
             text += cat(name, " = ", value, "\n");
         }
         learn_secrets(text);
-        add("server-options.txt", defaults ? Result<std::string>(text) : defaults);
+        add("server-options.txt", options ? Result<std::string>(text) : options.error());
         error_logs_ = model::error_log_files(
-            cat(defaults.value_or(""),
-                settings_.log.empty() ? "" : cat(" --log-error=", settings_.log),
-                " ",
-                join(settings_.additional_parameters, " ")),
+            options.value_or(model::list_options({}, further)),
             settings_.datadir,
             settings_.pid_file,
             cluster_.requester().node);

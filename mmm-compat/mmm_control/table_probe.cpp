@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/db/connection.h"
 #include "lib/db/grants.h"
+#include "lib/model/server/sql_name.h"
 #include "lib/node/client_account.h"
 
 #include <pthread.h>
@@ -46,20 +47,11 @@ struct ProbeLogin {
     }
 };
 
-std::string quoted_name(std::string_view name)
-{
-    std::string text = "`";
-    for (const char c : name) {
-        text.append(c == '`' ? 2 : 1, c);
-    }
-    return text + "`";
-}
-
 class TableProbe : public WriteProbe {
 public:
     explicit TableProbe(ProbeLogin login)
         : login_(std::move(login))
-        , table_(cat(quoted_name(login_.database), ".", probe_table))
+        , table_(cat(model::sql_name(login_.database), ".", probe_table))
     {
     }
 

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
@@ -13,7 +14,6 @@
 #include "lib/node/log_files.h"
 #include "lib/node/look_file.h"
 #include "ocf-agent/mond/cluster_policy.h"
-#include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <sys/syscall.h>
@@ -61,8 +61,8 @@ std::string last_write_to_redo_log(const std::filesystem::path& directory)
 /// Syncing a huge transaction changes no file. A disk that does not work is found by its own check.
 bool waits_for_more_than_a_read(pid_t server)
 {
-    return std::ranges::any_of(entries_in(cat("/proc/", server, "/task")), [](const auto& thread) {
-        if (mysql::thread_state(read_whole_file(thread / "stat")) != 'D') {
+    return std::ranges::any_of(threads_of_process(server), [](const auto& thread) {
+        if (state_of_thread(thread) != 'D') {
             return false;
         }
         const auto call = read_whole_file(thread / "syscall");

@@ -5,12 +5,12 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -39,23 +39,15 @@ std::string status_path(pid_t pid)
 /// The process of this status has the name, and is neither stopped nor dead.
 bool lives(std::string_view status, std::string_view name)
 {
-    const auto begin = status.find('(');
-    const auto end = status.rfind(')');
-    if (begin == std::string_view::npos || end == std::string_view::npos ||
-        end + 2 >= status.size()) {
-        return false;
-    }
-    constexpr std::string_view not_living = "TtZX";
-    return status.substr(begin + 1, end - begin - 1) == name &&
-           not_living.find(status[end + 2]) == std::string_view::npos;
+    const auto process = parse_process_stat(status);
+    return process.name == name &&
+           std::string_view("TtZX").find(process.state) == std::string::npos;
 }
 
 std::optional<pid_t> find(std::string_view name)
 {
-    std::error_code failed;
-    for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
-        const auto pid = parse_number<pid_t>(entry.path().filename().string());
-        if (pid && lives(RereadFile(status_path(*pid)).text(), name)) {
+    for (const auto pid : list_processes()) {
+        if (lives(RereadFile(status_path(pid)).text(), name)) {
             return pid;
         }
     }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/wait.h"
@@ -16,7 +17,6 @@
 
 #include <csignal>
 #include <filesystem>
-#include <fstream>
 #include <utility>
 #include <vector>
 
@@ -52,10 +52,7 @@ bool runs_another_program(pid_t daemon, const std::string& program)
 /// The process that called the agent, if it is Pacemaker's.
 std::string executor(pid_t caller)
 {
-    std::ifstream file(cat("/proc/", caller, "/comm"));
-    std::string name;
-    std::getline(file, name);
-    return name.starts_with("pacemaker-") ? std::to_string(caller) : "";
+    return stat_of_process(caller).name.starts_with("pacemaker-") ? std::to_string(caller) : "";
 }
 
 /// What this action's transition was about is no business of the daemon, and old soon.

@@ -9,16 +9,10 @@ namespace mmm::ocf {
 
 namespace {
 
-/// ocf-tester validates against the OCF 1.0 DTD, which knows neither unique-group, reloadable nor
-/// the action reload-agent; the first declaration of an attribute wins in XML, so these make the
-/// old DTD accept OCF 1.1. The XML declaration names no encoding: crmsh refuses one.
-constexpr std::string_view prologue = R"(<?xml version="1.0"?>
-<!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd" [
-<!ATTLIST parameter unique-group CDATA #IMPLIED>
-<!ATTLIST parameter reloadable CDATA #IMPLIED>
-<!ATTLIST action name CDATA #REQUIRED>
-]>
-)";
+/// ocf-tester validates against the DTD. Pacemaker 3 logs an assertion for each declaration that
+/// stands in the DOCTYPE itself. The XML declaration names no encoding: crmsh refuses one.
+constexpr std::string_view prologue = "<?xml version=\"1.0\"?>\n"
+                                      "<!DOCTYPE resource-agent SYSTEM \"" MMM_OCF_DTD "\">\n";
 
 std::string description(std::string_view tag, std::string_view text)
 {

@@ -9,6 +9,7 @@
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/cluster/cluster_view.h"
+#include "lib/model/server/server_options.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
@@ -47,10 +48,8 @@ Result<> check_default_places(const mysql::Settings& database, config_tool::This
     const auto defaults = host.run({database.binary, "--print-defaults"});
     RETURN_IF_ERROR(defaults);
     model::NameValues places{{"datadir", "/var/lib/mysql"}, {"socket", database.socket}};
-    for (const auto& word : split(*defaults)) {
-        if (const auto sign = word.find('='); word.starts_with("--") && sign != std::string::npos) {
-            places[word.substr(2, sign - 2)] = word.substr(sign + 1);
-        }
+    for (const auto& [name, value] : model::by_name(model::list_options(*defaults))) {
+        places[name] = value;
     }
     for (const auto& [name, used] :
          {std::pair{"datadir", database.datadir}, std::pair{"socket", database.socket}}) {

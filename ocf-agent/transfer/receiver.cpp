@@ -82,10 +82,11 @@ private:
         auto stream = open_connection();
         RETURN_IF_ERROR(stream);
         if (auto copied = copy(*stream); !copied) {
-            const auto& [code, message] = copied.error();
-            const auto cause = code == Errc::unreachable ? cluster_.failure_of(order_.from) : "";
-            return Error{
-                code, cause.empty() ? message : cat(order_.from, " has given up: ", cause)};
+            const auto& error = copied.error();
+            const auto cause =
+                error.code == Errc::unreachable ? cluster_.failure_of(order_.from) : "";
+            return cause.empty() ? error
+                                 : Error{error.code, cat(order_.from, " has given up: ", cause)};
         }
         model::KeptCopy received{
             .from = order_.from, .way = way_, .received_at = wall_clock(), .tables = tables_};

@@ -50,7 +50,7 @@ void check_words_of_server(std::string_view text)
 {
     require(model::reason_in_log(text).value_or("").find('\n') == std::string::npos);
     require(!model::has_died_of_damage(text) || model::damage_in_log(text, {}).has_value());
-    model::error_log_files(text, "/data", "/run/mysqld.pid", "db1");
+    model::error_log_files(model::list_options(text), "/data", "/run/mysqld.pid", "db1");
     model::version_in_banner(text);
 }
 

@@ -20,9 +20,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         std::string::npos);
     static_cast<void>(model::without_secrets(second, model::secrets_in(first)));
     fuzz::require(text.ends_with(model::last_hours_of(text, {1763719300, 3600, 3600})));
-    const auto options = model::parse_server_options(first);
+    const auto options = model::by_name(model::list_options(first));
     const auto waiting =
-        model::find_waiting_settings({{}, options, model::parse_server_options(second)});
+        model::find_waiting_settings({{}, options, model::by_name(model::list_options(second))});
     fuzz::require(model::parse_waiting_settings(to_text(waiting)) == waiting);
     static_cast<void>(model::includes_in(text));
     if (const auto mark = model::parse_restart_mark(text)) {

@@ -34,7 +34,7 @@ PURE = ("lib/model/", "lib/tools/model/")
 PURE_BASE = {"lib/base/" + name for name in (
     "byte_cursor.h", "cat.h", "encoded_field.h", "field_table.h", "ip_address.h", "json.h", "percent_text.h", "result.h", "text.h",
     "text_fields.h", "foreign_text.h", "xml_text.h")}
-PURE_SYSTEM = {"iconv.h", "regex.h"}  # they convert and match text, and nothing else
+PURE_SYSTEM = {"iconv.h", "regex.h", "zlib.h"}  # they only compute
 IMPURE_STANDARD = {"iostream", "fstream", "filesystem", "thread", "mutex", "future", "random", "cstdio", "ctime"}
 # What a room of these folders knows of the others. No arrow may point back.
 ROOMS = {

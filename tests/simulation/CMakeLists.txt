@@ -47,12 +47,12 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTI
 mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
-target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}" MMM_OCF_DTD="")
 set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cpp PROPERTIES
     COMPILE_DEFINITIONS read_environment=known_environment)
 
 mmm_simulated(simulated_adapters lib
-    base/cat.cpp base/field_table.cpp base/ip_address.cpp base/json.cpp base/foreign_text.cpp cluster/corosync_times.cpp cluster/pacemaker_tools.cpp
+    base/cat.cpp base/field_table.cpp base/ip_address.cpp base/json.cpp base/process_facts.cpp base/foreign_text.cpp cluster/corosync_times.cpp cluster/pacemaker_tools.cpp
     cluster/attribute_tools.cpp cluster/epoch_tools.cpp cluster/resource_tools.cpp cluster/tool_answers.cpp
     db/applier_workers.cpp db/prepared_xa.cpp db/commit_counters.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp

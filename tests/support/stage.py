@@ -26,6 +26,15 @@ def path(installed):
     return os.path.join(STAGE, installed.lstrip("/"))
 
 
+def xml_catalog(folder):
+    """For XML_CATALOG_FILES: the agents' metadata names its DTD where a package installs it."""
+    catalog = os.path.join(folder, "catalog.xml")
+    with open(catalog, "w", encoding="utf-8") as file:
+        file.write('<catalog xmlns="urn:oasis:names:tc:entity:xmlns:xml:catalog"><rewriteSystem '
+                   f'systemIdStartString="/usr/lib/mmm-ha" rewritePrefix="{path("/usr/lib/mmm-ha")}"/></catalog>')
+    return catalog
+
+
 def agents():
     """Names of our agents in the stage."""
     folder = path(os.path.join(RESOURCE_DIR, "mmm"))

@@ -77,16 +77,18 @@ without_those_of_site(std::vector<ApplierSetting> settings, const ServerOptions&
 
 ServerOptions options_of_site(std::string_view defaults, std::string_view own)
 {
-    auto rest = cat(defaults, " ");
-    std::ranges::replace(
-        rest.begin() + static_cast<std::ptrdiff_t>(rest.find('\n') + 1), rest.end(), '\n', ' ');
+    std::vector<std::string> lines;
     for (const auto& line : split(own, "\n")) {
-        const auto printed = cat("--", join(split(line, " ="), "="), " ");
-        if (const auto at = rest.rfind(printed); at != std::string::npos) {
-            rest.erase(at, printed.size());
+        lines.push_back(cat("--", join(split(line, " ="), "=")));
+    }
+    auto options = list_options(defaults);
+    for (const auto& ours : list_options({}, lines)) {
+        if (const auto last = std::find(options.rbegin(), options.rend(), ours);
+            last != options.rend()) {
+            options.erase(std::prev(last.base()));
         }
     }
-    return parse_server_options(rest);
+    return by_name(options);
 }
 
 ApplierAdvice advise_slow_applier(

@@ -153,25 +153,6 @@ bool tells_of_start(std::string_view line)
            before.substr(0, before.rfind(' ')).ends_with(']') && !has_any(line, ends_of_user_names);
 }
 
-/// The last value of an option; empty for one without a value.
-std::optional<std::string> last_option_in(std::string_view options, std::string_view wanted)
-{
-    std::optional<std::string> found;
-    for (auto begin = options.find("--"); begin != std::string_view::npos;) {
-        const auto end = std::min(options.find(" --", begin), options.size());
-        const auto option = trim(options.substr(begin, end - begin));
-        std::string name(option.substr(0, option.find('=')));
-        std::ranges::replace(name, '_', '-');
-        if (name == cat("--", wanted) || name == cat("--loose-", wanted)) {
-            found = option.substr(std::min(name.size() + 1, option.size()));
-        } else if (name == cat("--skip-", wanted) || name == cat("--disable-", wanted)) {
-            found.reset();
-        }
-        begin = options.find("--", end);
-    }
-    return found;
-}
-
 std::string_view last_part(std::string_view path)
 {
     return path.substr(path.rfind('/') + 1);
@@ -187,12 +168,12 @@ std::string with_extension_err(std::string_view path)
 } // namespace
 
 std::vector<std::string> error_log_files(
-    std::string_view options,
+    const OptionList& options,
     std::string_view datadir,
     std::string_view pid_file,
     std::string_view host)
 {
-    const auto name = last_option_in(options, "log-error");
+    const auto name = last_value(options, "log_error");
     if (!name) {
         return {};
     }
@@ -206,9 +187,9 @@ std::vector<std::string> error_log_files(
     return {last_part(path).find('.') == std::string_view::npos ? cat(path, ".err") : path};
 }
 
-std::string log_index_file(std::string_view options, std::string_view datadir)
+std::string log_index_file(const OptionList& options, std::string_view datadir)
 {
-    const auto name = last_option_in(options, "log-bin-index").value_or("");
+    const auto name = last_value(options, "log_bin_index").value_or("");
     if (name.empty()) {
         return {};
     }

@@ -3,6 +3,8 @@
 // A server's error log: where it is, and which of its lines says why a start failed. Pure.
 #pragma once
 
+#include "lib/model/server/server_options.h"
+
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,15 +14,14 @@ namespace mmm::model {
 
 /// Returns the files that the last log_error in a server's options may refer to. Servers differ in
 /// how they treat log_error without a file name. Empty if the server logs to standard error.
-/// `options` is the output of --print-defaults.
 std::vector<std::string> error_log_files(
-    std::string_view options,
+    const OptionList& options,
     std::string_view datadir,
     std::string_view pid_file,
     std::string_view host);
 
 /// The file that log_bin_index names in the same options; empty without that option.
-std::string log_index_file(std::string_view options, std::string_view datadir);
+std::string log_index_file(const OptionList& options, std::string_view datadir);
 
 /// Returns why a server exited, from its log since the launch: the first error that names a cause,
 /// without time and tags. Option values and parts of statements are left out, because they may be

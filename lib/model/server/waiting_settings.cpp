@@ -16,38 +16,7 @@ namespace {
 constexpr std::string_view unknown_settings_word = "?unknown";
 constexpr std::string_view unreadable_settings_word = "?unreadable";
 
-bool adds_up(std::string_view option)
-{
-    return option == "plugin_load_add" || option.starts_with("replicate_") ||
-           option == "binlog_do_db" || option == "binlog_ignore_db" ||
-           option == "performance_schema_instrument";
-}
-
 } // namespace
-
-ServerOptions parse_server_options(std::string_view defaults)
-{
-    ServerOptions options;
-    // A value may have blanks, and is printed without quotes.
-    const auto words = cat(" ", defaults.substr(defaults.find('\n') + 1));
-    for (auto at = words.find(" --"); at != std::string::npos;) {
-        const auto begin = at + 3;
-        at = words.find(" --", begin);
-        const auto word = trim(std::string_view(words).substr(begin, at - begin));
-        const auto equals = word.find('=');
-        auto name = to_lower(word.substr(0, equals));
-        std::ranges::replace(name, '-', '_');
-        name.erase(0, name.starts_with("loose_") ? std::string_view("loose_").size() : 0);
-        if (name.empty() ||
-            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.") != std::string::npos) {
-            continue;
-        }
-        const auto value = equals == std::string_view::npos ? "ON" : word.substr(equals + 1);
-        auto& known = options[name];
-        known = adds_up(name) && !known.empty() ? cat(known, ",", value) : std::string(value);
-    }
-    return options;
-}
 
 ServerOptions digests_of(const ServerOptions& options)
 {
@@ -61,20 +30,6 @@ ServerOptions digests_of(const ServerOptions& options)
         digests[name] = cat(digest);
     }
     return digests;
-}
-
-OptionIncludes includes_in(std::string_view option_file)
-{
-    OptionIncludes found;
-    for (const auto& line : split(option_file, "\n")) {
-        const auto text = trim(line);
-        const auto word = text.substr(0, text.find_first_of(blanks));
-        const auto path = trim(text.substr(word.size()));
-        if (!path.empty() && (word == "!include" || word == "!includedir")) {
-            (word == "!include" ? found.files : found.directories).emplace_back(path);
-        }
-    }
-    return found;
 }
 
 WaitingSettings find_waiting_settings(const SettingsSeen& seen)

@@ -3,31 +3,16 @@
 // Which settings of the option files a running server does not have yet. Pure.
 #pragma once
 
-#include <functional>
-#include <map>
+#include "lib/model/server/server_options.h"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mmm::model {
 
-/// Keyed by the name of the option or variable, with underscores and without the prefix "loose".
-using ServerOptions = std::map<std::string, std::string, std::less<>>;
-
-/// Parses the output of `mysqld --print-defaults`. The last value wins, except for cumulative
-/// options.
-ServerOptions parse_server_options(std::string_view defaults);
-
 /// The options with a digest in place of each value, which may be a password.
 ServerOptions digests_of(const ServerOptions& options);
-
-/// What an option file names in its lines "!include" and "!includedir".
-struct OptionIncludes {
-    std::vector<std::string> files;
-    std::vector<std::string> directories;
-};
-
-OptionIncludes includes_in(std::string_view option_file);
 
 /// Contains no values, because everybody in the cluster can read it.
 struct WaitingSettings {

@@ -30,6 +30,7 @@ struct HostFacts {
     /// Why the host cannot be a replication source, as reported by the host or set by the operator;
     /// empty if neither gives a reason.
     std::string bystander = {};
+    unsigned error_number = 0; ///< Error::number
 
     /// True if the server answers and has every transaction that a replica may have. A read-only
     /// host does not qualify, because it may lag. An external source qualifies even if it is

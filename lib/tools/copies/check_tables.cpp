@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/model/server/sql_name.h"
 #include "lib/tools/copies/scratch_server.h"
 
 namespace mmm::copies {
@@ -15,15 +16,6 @@ constexpr std::string_view list_tables =
     " WHERE TABLE_TYPE NOT LIKE '%VIEW' AND IFNULL(ENGINE, '') NOT IN ('FEDERATED', 'SPIDER',"
     " 'CONNECT', 'S3') AND TABLE_SCHEMA NOT IN"
     " ('information_schema', 'performance_schema', 'sys') ORDER BY 1, 2";
-
-std::string identifier(std::string_view name)
-{
-    std::string out = "`";
-    for (const char c : name) {
-        out += c == '`' ? "``" : std::string(1, c);
-    }
-    return out + "`";
-}
 
 /// What is wrong with a table; empty for nothing.
 std::string fault_of(db::Connection& connection, const std::string& table, CheckDepth depth)
@@ -61,7 +53,7 @@ check_tables(const ScratchServer& server, CheckDepth depth, const Stopped& stopp
         const auto schema = tables->text(row, "s");
         const auto name = tables->text(row, "t");
         const auto fault =
-            fault_of(*connection, cat(identifier(schema), ".", identifier(name)), depth);
+            fault_of(*connection, cat(model::sql_name(schema), ".", model::sql_name(name)), depth);
         if (!fault.empty()) {
             check.faults.push_back(cat(schema, ".", name, ": ", fault));
         }

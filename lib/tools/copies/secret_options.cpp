@@ -7,6 +7,7 @@
 #include "lib/base/guarded_path.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
+#include "lib/model/server/server_options.h"
 #include "lib/tools/copies/file_moves.h"
 
 #include <fcntl.h>
@@ -18,18 +19,14 @@ namespace mmm::copies {
 
 namespace {
 
-/// The files that a line "!include" or "!includedir" names.
 std::vector<std::string> files_included_by(std::string_view line)
 {
-    const auto word = line.substr(0, line.find_first_of(blanks));
-    const std::string path(trim(line.substr(word.size())));
-    if (word == "!include") {
-        return {path};
-    }
-    std::vector<std::string> files;
-    for (const auto& name : names_in(path).value_or({})) {
-        if (name.ends_with(".cnf")) {
-            files.push_back(cat(path, "/", name));
+    auto [files, directories] = model::includes_in(line);
+    for (const auto& directory : directories) {
+        for (const auto& name : names_in(directory).value_or({})) {
+            if (name.ends_with(".cnf")) {
+                files.push_back(cat(directory, "/", name));
+            }
         }
     }
     return files;

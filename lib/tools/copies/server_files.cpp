@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/node/read_options.h"
 #include "lib/tools/copies/secret_options.h"
 
 #include <algorithm>
@@ -37,26 +38,6 @@ constexpr std::array<std::string_view, 7> options_for_good{
     "innodb_data_file_path",
     "lower_case_table_names"};
 
-struct Option {
-    std::string name; ///< with "_" throughout, as servers read "-" and "_" alike
-    std::string value;
-};
-
-Option option_in(std::string_view argument)
-{
-    argument.remove_prefix(std::min(argument.find_first_not_of('-'), argument.size()));
-    const auto equals = argument.find('=');
-    Option option{std::string(argument.substr(0, equals)), {}};
-    std::ranges::replace(option.name, '-', '_');
-    if (option.name.starts_with("loose_")) {
-        option.name.erase(0, 6);
-    }
-    if (equals != std::string_view::npos) {
-        option.value = argument.substr(equals + 1);
-    }
-    return option;
-}
-
 bool names_a_key(std::string_view option)
 {
     return option.find("key") != std::string_view::npos ||
@@ -75,30 +56,9 @@ std::string default_log(const std::string& pid_file)
     return cat(std::filesystem::path(pid_file).stem().string(), "-bin");
 }
 
-Result<std::string> read_defaults(const LocalServer& server)
+Result<model::OptionList> options_of(const LocalServer& server)
 {
-    const auto defaults = run_program(
-        {server.binary, cat("--defaults-file=", server.config), "--print-defaults"},
-        Deadline::after(defaults_limit));
-    RETURN_IF_ERROR(defaults);
-    if (defaults->exit_status != 0) {
-        return Error{
-            Errc::tool_failed,
-            cat("could not read \"", server.config, "\": ", trim(defaults->standard_error))};
-    }
-    return defaults->standard_output;
-}
-
-/// `option` is without its leading dashes.
-std::string loose_line(std::string_view option)
-{
-    const auto equals = option.find('=');
-    const auto name = option.substr(0, equals);
-    const auto prefix = name.starts_with("loose-") || name.starts_with("loose_") ? "" : "loose-";
-    if (equals == std::string_view::npos) {
-        return cat(prefix, name, "\n");
-    }
-    return cat(prefix, name, "=", option_value(option.substr(equals + 1)), "\n");
+    return mysql::read_server_options(server.binary, server.config, server.additional_parameters);
 }
 
 } // namespace
@@ -120,14 +80,12 @@ std::string within_datadir(std::string_view path, std::string_view datadir)
     return std::string(path);
 }
 
-ServerFiles server_files_in(std::string_view defaults, const LocalServer& server)
+ServerFiles server_files_in(const model::OptionList& options, const LocalServer& server)
 {
-    auto arguments = split(defaults);
-    const auto& more = server.additional_parameters;
-    arguments.insert(arguments.end(), more.begin(), more.end());
     ServerFiles files;
-    for (const auto& argument : arguments) {
-        const auto [name, value] = option_in(argument);
+    for (const auto& option : options) {
+        const auto& name = option.name;
+        const auto value = option.value.value_or("");
         const auto path = within_datadir(value, server.datadir);
         if (name == "log_bin") {
             files.binary_log = path.empty() ? default_log(server.pid_file) : without_ending(path);
@@ -157,23 +115,22 @@ ServerFiles server_files_in(std::string_view defaults, const LocalServer& server
     return files;
 }
 
-std::vector<std::string> options_of_empty_server(std::string_view defaults)
+std::vector<std::string> options_of_empty_server(const model::OptionList& options)
 {
-    std::vector<std::string> options;
-    for (const auto& argument : split(defaults)) {
-        const auto [name, value] = option_in(argument);
-        if (std::ranges::find(options_for_good, name) != options_for_good.end()) {
-            options.push_back(cat("--", name, "=", value));
+    std::vector<std::string> needed;
+    for (const auto& option : options) {
+        if (std::ranges::count(options_for_good, option.name) > 0) {
+            needed.push_back(cat("--", option.name, "=", option.value.value_or("")));
         }
     }
-    return options;
+    return needed;
 }
 
 Result<ServerFiles> read_server_files(const LocalServer& server)
 {
-    const auto defaults = read_defaults(server);
-    RETURN_IF_ERROR(defaults);
-    return server_files_in(*defaults, server);
+    const auto options = options_of(server);
+    RETURN_IF_ERROR(options);
+    return server_files_in(*options, server);
 }
 
 Result<std::string> read_plugin_directory(const LocalServer& server)
@@ -197,38 +154,29 @@ Result<std::string> read_plugin_directory(const LocalServer& server)
         cat(server.binary, " does not tell where its plugins are; set plugin_dir in my.cnf")};
 }
 
-std::string loose_option_file(std::string_view defaults, const std::vector<std::string>& further)
+std::string loose_option_file(const model::OptionList& options)
 {
-    // Behind a heading, each option is printed without quotes, and with a blank behind it.
-    constexpr std::string_view separator = " --";
-    const auto printed = cat(" ", trim(defaults.substr(defaults.find('\n') + 1)));
     std::string text = "[mysqld]\n";
-    for (auto at = printed.find(separator); at != std::string::npos;) {
-        const auto begin = at + separator.size();
-        at = printed.find(separator, begin);
-        while (at != std::string::npos && printed.compare(at + separator.size(), 1, " ") == 0) {
-            at = printed.find(separator, at + 1); // a comment in a value that is SQL
-        }
-        text += loose_line(std::string_view(printed).substr(begin, at - begin));
-    }
-    for (const auto& argument : further) {
-        text += argument.starts_with("--") ? loose_line(std::string_view(argument).substr(2)) : "";
+    for (const auto& [name, value, spelling] : options) {
+        const bool is_loose = spelling.size() > name.size();
+        text +=
+            cat(is_loose ? "" : "loose-", spelling, value ? "=" + option_value(*value) : "", "\n");
     }
     return text;
 }
 
 Result<std::string> read_loose_option_file(const LocalServer& server)
 {
-    const auto defaults = read_defaults(server);
-    RETURN_IF_ERROR(defaults);
-    return loose_option_file(*defaults, server.additional_parameters);
+    const auto options = options_of(server);
+    RETURN_IF_ERROR(options);
+    return loose_option_file(*options);
 }
 
 Result<std::vector<std::string>> read_options_of_empty_server(const LocalServer& server)
 {
-    const auto defaults = read_defaults(server);
-    RETURN_IF_ERROR(defaults);
-    return options_of_empty_server(*defaults);
+    const auto options = options_of(server);
+    RETURN_IF_ERROR(options);
+    return options_of_empty_server(*options);
 }
 
 } // namespace mmm::copies

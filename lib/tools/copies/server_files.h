@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/server/server_options.h"
 #include "lib/tools/copies/local_server.h"
 
 #include <string>
@@ -33,8 +34,8 @@ struct ServerFiles {
 /// Relative to the data directory when it is in there. Pure.
 std::string within_datadir(std::string_view path, std::string_view datadir);
 
-/// Of what `mysqld --print-defaults` prints, and of the further options. Pure.
-ServerFiles server_files_in(std::string_view defaults, const LocalServer& server);
+/// Pure.
+ServerFiles server_files_in(const model::OptionList& options, const LocalServer& server);
 
 /// Errors: missing_software, tool_failed.
 Result<ServerFiles> read_server_files(const LocalServer& server);
@@ -43,16 +44,16 @@ Result<ServerFiles> read_server_files(const LocalServer& server);
 /// read_server_files().
 Result<std::string> read_plugin_directory(const LocalServer& server);
 
-/// An option file with the options in `defaults` and the further ones, each of them "loose": a
+/// An option file with these options, each of them "loose": a
 /// temporary server lacks the plugins that INSTALL has added, and would refuse their options. Pure.
-std::string loose_option_file(std::string_view defaults, const std::vector<std::string>& further);
+std::string loose_option_file(const model::OptionList& options);
 
 /// The same of the host's option file. Errors: those of read_server_files().
 Result<std::string> read_loose_option_file(const LocalServer& server);
 
-/// What an empty server needs of the options in `defaults`, so that it can take over this one's
+/// What an empty server needs of these options, so that it can take over this one's
 /// data: all others may ask for plugins, which are not there yet. Pure.
-std::vector<std::string> options_of_empty_server(std::string_view defaults);
+std::vector<std::string> options_of_empty_server(const model::OptionList& options);
 
 /// The same of the host's option file. Errors: those of read_server_files().
 Result<std::vector<std::string>> read_options_of_empty_server(const LocalServer& server);

@@ -7,18 +7,17 @@
 #include "lib/base/clock.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/state_file.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/base/whole_file.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/read_options.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -66,17 +65,6 @@ std::int64_t last_change_of_options(const std::string& config)
     return last;
 }
 
-/// In milliseconds of the host's uptime (proc(5), field 22).
-std::optional<std::int64_t> start_of_process(pid_t pid)
-{
-    constexpr std::size_t behind_name = 19;
-    const auto line = read_whole_file(cat("/proc/", pid, "/stat"));
-    const auto fields = split(line.substr(line.rfind(')') + 1));
-    const auto ticks = fields.size() > behind_name ? parse_number<std::int64_t>(fields[behind_name])
-                                                   : std::nullopt;
-    return ticks ? std::optional(*ticks * 1000 / ::sysconf(_SC_CLK_TCK)) : std::nullopt;
-}
-
 /// None when the server does not tell: every changed setting waits then.
 model::ServerOptions variables_of_server(const Settings& settings)
 {
@@ -106,12 +94,15 @@ model::ServerOptions variables_of_server(const Settings& settings)
 
 /// Notes the options in `memory` when they are those that the server has started with.
 model::WaitingSettings compare_options(
-    const Settings& settings, const ProgramOutput& defaults, bool are_older, StateValues& memory)
+    const Settings& settings,
+    const Result<model::OptionList>& options,
+    bool are_older,
+    StateValues& memory)
 {
-    if (defaults.exit_status != 0) {
+    if (!options) {
         return {.is_unreadable = true};
     }
-    model::SettingsSeen seen{{}, model::parse_server_options(defaults.standard_output), {}};
+    model::SettingsSeen seen{{}, model::by_name(*options), {}};
     for (const auto& [name, digest] : memory) {
         if (name.starts_with(started_option_prefix)) {
             seen.digests_at_start[name.substr(started_option_prefix.size())] = digest;
@@ -139,14 +130,13 @@ model::WaitingSettings compare_options(
 void read_and_tell_options(
     const ocf::Call& call, const Settings& settings, std::int64_t started_ms, StateValues memory)
 {
-    const auto defaults = run_program(
-        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
-        Deadline::after(option_reading_limit));
-    if (!defaults || last_change_of_options(settings.config) != number_of(memory, "files")) {
+    const auto options = read_server_options(settings.binary, settings.config);
+    if ((!options && options.error().code != Errc::tool_failed) ||
+        last_change_of_options(settings.config) != number_of(memory, "files")) {
         return; // the next look tries again
     }
     const bool are_older = number_of(memory, "files") <= wall_clock_ms() - uptime_ms() + started_ms;
-    const auto waiting = to_text(compare_options(settings, *defaults, are_older, memory));
+    const auto waiting = to_text(compare_options(settings, options, are_older, memory));
     const auto& node = call.environment.node;
     const auto name = model::attribute_name("settings", settings.resource);
     const cluster::PacemakerTools tools;
@@ -175,7 +165,7 @@ void look_at_option_files(const ocf::Call& call, const Settings& settings)
         return;
     }
     const auto pid = find_server(settings);
-    const auto started_ms = pid ? start_of_process(*pid) : std::nullopt;
+    const auto started_ms = pid ? stat_of_process(*pid).started_ms : std::nullopt;
     if (!started_ms) {
         return;
     }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/pacemaker_tools.h"
@@ -23,7 +24,6 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::int64_t interval_ms = 60000;
-constexpr std::string_view executor_name = "(pacemaker-execd) ";
 
 /// How long a cluster whose daemons were started anew may take to forget, and how often it is asked
 /// then.
@@ -44,17 +44,11 @@ bool is_moving(const AgentState& state)
 /// /proc/PID/task/TID/children). Empty where that cannot be seen; the minute does then.
 std::string daemons_of_the_cluster(pid_t caller)
 {
-    const auto executor = read_whole_file(cat("/proc/", caller, "/stat"));
-    // "PID (NAME) STATE PPID ..."
-    const auto name = executor.find(executor_name);
-    if (name == std::string::npos) {
+    const auto executor = stat_of_process(caller);
+    if (executor.name != "pacemaker-execd") {
         return {};
     }
-    const auto fields = split(executor.substr(name + executor_name.size()), " ");
-    if (fields.size() < 2) {
-        return {};
-    }
-    const std::string manager(fields[1]);
+    const auto manager = executor.parent;
     return std::string(
         trim(read_whole_file(cat("/proc/", manager, "/task/", manager, "/children"))));
 }

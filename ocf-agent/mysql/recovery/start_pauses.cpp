@@ -8,13 +8,13 @@
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/state_file.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/promotion_score.h"
 #include "lib/model/host/slow_work.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/read_options.h"
 #include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -46,7 +46,7 @@ std::string pause_attribute(const Settings& settings)
 
 /// What an operator changes when he repairs a server that does not start.
 struct Surroundings {
-    std::string options;
+    model::OptionList options;
     std::optional<FileVersion> program;
     std::optional<FileVersion> data;
     bool is_usable = false;
@@ -58,11 +58,8 @@ struct Surroundings {
 Surroundings look_around(const ocf::Call& call, const Settings& settings, DiskReport& disks)
 {
     disks.renew(call);
-    const auto options = run_program(
-        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
-        Deadline::after(tool_budget));
     return {
-        options ? options->standard_output : "",
+        read_server_options(settings.binary, settings.config).value_or({}),
         version_of(settings.binary),
         version_of(settings.datadir),
         has_room(settings.datadir) && !find_killed_server(settings) &&

@@ -3,29 +3,24 @@
 #include "ocf-agent/mysql/server/first_statements.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/deadline.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/node/read_options.h"
 
 #include <fcntl.h>
 #include <pwd.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <algorithm>
-#include <array>
 #include <cerrno>
-#include <chrono>
 
 namespace mmm::mysql {
 
 namespace {
 
-constexpr std::chrono::milliseconds defaults_limit{3000};
 constexpr std::string_view first_statements_file = "mmm-ha.init.sql";
 
 /// One statement a line. MariaDB alone executes what is behind /*M!: its domain while it is closed,
@@ -63,15 +58,10 @@ constexpr std::string_view without_persisted = "--loose-persisted-globals-load=O
 
 std::string own_init_file(const Settings& settings)
 {
-    const auto defaults = run_program(
-        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
-        Deadline::after(defaults_limit));
-    auto found = defaults ? init_file_in(defaults->standard_output) : std::string();
-    for (const auto& parameter : settings.additional_parameters) {
-        if (auto other = init_file_in(parameter); !other.empty()) {
-            found = std::move(other);
-        }
-    }
+    const auto& further = settings.additional_parameters;
+    const auto options = read_server_options(settings.binary, settings.config, further)
+                             .value_or(model::list_options({}, further));
+    const auto found = model::last_value(options, "init_file").value_or("");
     return found.empty() || found.front() == '/' ? found : cat(settings.datadir, "/", found);
 }
 
@@ -90,20 +80,6 @@ Result<> write_for_server(const std::string& path, std::string_view text, const 
 }
 
 } // namespace
-
-std::string init_file_in(std::string_view defaults)
-{
-    constexpr std::array names{"--init-file=", "--init_file="};
-    std::string found;
-    for (const auto& word : split(defaults)) {
-        for (const std::string_view name : names) {
-            if (word.starts_with(name)) {
-                found = word.substr(name.size());
-            }
-        }
-    }
-    return found;
-}
 
 std::vector<std::string> first_statements_arguments(const Settings& settings)
 {

@@ -9,7 +9,6 @@
 #include "lib/node/settings.h"
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace mmm::mysql {
@@ -18,9 +17,5 @@ namespace mmm::mysql {
 /// data directory. Returns the argument that names the file. Empty on failure, which is logged: the
 /// server starts anyway.
 std::vector<std::string> first_statements_arguments(const Settings& settings);
-
-/// Returns the value of init_file in the output of `mysqld --print-defaults`. Empty if it is not
-/// set.
-std::string init_file_in(std::string_view defaults);
 
 } // namespace mmm::mysql

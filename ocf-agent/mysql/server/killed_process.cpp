@@ -3,59 +3,29 @@
 #include "ocf-agent/mysql/server/killed_process.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/text.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/whole_file.h"
 
-#include <charconv>
 #include <csignal>
 #include <cstdint>
-#include <filesystem>
-#include <string>
 
 namespace mmm::mysql {
-
-namespace {
-
-/// The hexadecimal mask of a line "NAME:\t0000000000000100".
-std::uint64_t mask_of(std::string_view status, std::string_view name)
-{
-    const auto line = status.find(name);
-    if (line == std::string_view::npos) {
-        return 0;
-    }
-    auto digits = status.substr(line + name.size());
-    digits = trim(digits.substr(0, digits.find('\n')));
-    std::uint64_t mask = 0;
-    std::from_chars(digits.data(), digits.data() + digits.size(), mask, 16);
-    return mask;
-}
-
-} // namespace
 
 bool shows_pending_kill(std::string_view status)
 {
     constexpr std::uint64_t kill_bit = std::uint64_t{1} << (SIGKILL - 1);
-    return ((mask_of(status, "\nSigPnd:") | mask_of(status, "\nShdPnd:")) & kill_bit) != 0;
-}
-
-char thread_state(std::string_view stat)
-{
-    const auto name_end = stat.rfind(") "); // the name may have any characters
-    return name_end == std::string_view::npos || name_end + 2 >= stat.size() ? '\0'
-                                                                             : stat[name_end + 2];
+    return ((process_figure(status, "SigPnd", 16) | process_figure(status, "ShdPnd", 16)) &
+            kill_bit) != 0;
 }
 
 bool is_left_in_kernel(pid_t pid)
 {
-    const std::filesystem::path process(cat("/proc/", pid));
-    if (!shows_pending_kill(read_whole_file(process / "status"))) {
+    if (!shows_pending_kill(read_whole_file(cat("/proc/", pid, "/status")))) {
         return false;
     }
     bool waits = false;
-    std::error_code failed;
-    std::filesystem::directory_iterator thread(process / "task", failed);
-    for (; !failed && thread != std::filesystem::directory_iterator(); thread.increment(failed)) {
-        switch (thread_state(read_whole_file(thread->path() / "stat"))) {
+    for (const auto& thread : threads_of_process(pid)) {
+        switch (state_of_thread(thread)) {
         case 'D':
             waits = true;
             break;
@@ -67,7 +37,7 @@ bool is_left_in_kernel(pid_t pid)
             return false;
         }
     }
-    return waits && !failed;
+    return waits;
 }
 
 } // namespace mmm::mysql

@@ -17,7 +17,4 @@ bool is_left_in_kernel(pid_t pid);
 /// Pure. True if the text of /proc/PID/status shows a pending SIGKILL.
 bool shows_pending_kill(std::string_view status);
 
-/// Pure. Returns the state letter from /proc/PID/task/TID/stat; 0 if the text is malformed.
-char thread_state(std::string_view stat);
-
 } // namespace mmm::mysql

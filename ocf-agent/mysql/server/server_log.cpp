@@ -7,10 +7,10 @@
 #include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/file_lock.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/surroundings.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/read_options.h"
 
 #include <climits>
 
@@ -33,7 +33,6 @@ constexpr const char* output_folder = "/var/log/mmm-ha";
 constexpr std::uint64_t largest_output = 16U << 20U;
 /// Of one start, from its end: a crash recovery reports its progress for hours.
 constexpr std::uint64_t most_to_read = 1U << 20U;
-constexpr std::chrono::milliseconds options_limit{3000};
 constexpr std::chrono::milliseconds relay_limit{500};
 
 std::string output_file(const Settings& settings)
@@ -60,17 +59,14 @@ Result<> make_output_folder()
     return {};
 }
 
-/// In the order in which the server takes them: the last one counts.
-std::string server_options(const Settings& settings)
+model::OptionList server_options(const Settings& settings)
 {
-    const auto defaults = run_program(
-        {settings.binary, cat("--defaults-file=", settings.config), "--print-defaults"},
-        Deadline::after(options_limit));
-    return cat(
-        defaults ? defaults->standard_output : "",
-        settings.log.empty() ? "" : cat(" --log-error=", settings.log),
-        " ",
-        join(settings.additional_parameters, " "));
+    auto further = settings.additional_parameters;
+    if (!settings.log.empty()) {
+        further.insert(further.begin(), cat("--log-error=", settings.log));
+    }
+    return read_server_options(settings.binary, settings.config, further)
+        .value_or(model::list_options({}, further));
 }
 
 /// The server's account decides what stands under the name of its log, and everybody in the cluster

@@ -8,6 +8,7 @@
 #include "lib/base/fd.h"
 #include "lib/base/guarded_path.h"
 #include "lib/base/log.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/process_handle.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
@@ -133,30 +134,11 @@ bool has_account_of_server(pid_t pid, const Settings& settings)
     return account == nullptr || account->pw_uid == process.st_uid;
 }
 
-/// The process runs the server's program. A package upgrade replaces the file under a running
-/// server, which the kernel shows as "... (deleted)"; the name stays.
 bool runs_server(pid_t pid, const Settings& settings)
 {
-    auto program = link_target(cat("/proc/", pid, "/exe"));
-    constexpr std::string_view deleted = " (deleted)";
-    if (program.ends_with(deleted)) {
-        program.resize(program.size() - deleted.size());
-    }
-    return !program.empty() && file_name(program) == file_name(real_path(settings.binary)) &&
+    const auto program = program_of_process(pid);
+    return !program.empty() && program == file_name(real_path(settings.binary)) &&
            has_account_of_server(pid, settings);
-}
-
-/// A server works in its data directory. The number in a pid file may by now be that of a process
-/// of another instance. Not by name: a server in a container may call its own directory the same.
-bool works_in_datadir(pid_t pid, const Settings& settings)
-{
-    struct stat theirs {};
-
-    struct stat ours {};
-
-    return ::stat(cat("/proc/", pid, "/cwd").c_str(), &theirs) == 0 &&
-           ::stat(settings.datadir.c_str(), &ours) == 0 && theirs.st_dev == ours.st_dev &&
-           theirs.st_ino == ours.st_ino;
 }
 
 std::optional<pid_t> pid_from_file(const Settings& settings)
@@ -195,29 +177,12 @@ std::optional<pid_t> pid_from_socket(const Settings& settings)
 
 std::optional<pid_t> pid_by_datadir(const Settings& settings)
 {
-    std::error_code failed;
-    std::filesystem::directory_iterator entry("/proc", failed);
-    for (; !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
-        const auto pid = parse_number<pid_t>(entry->path().filename().string());
-        if (pid && runs_server(*pid, settings) && works_in_datadir(*pid, settings)) {
+    for (const auto pid : list_processes()) {
+        if (runs_server(pid, settings) && works_in_directory(pid, settings.datadir)) {
             return pid;
         }
     }
     return std::nullopt;
-}
-
-/// 0 when the process has gone.
-pid_t parent_of(pid_t pid)
-{
-    constexpr std::string_view name = "\nPPid:";
-    const auto status = read_whole_file(cat("/proc/", pid, "/status"));
-    const auto line = status.find(name);
-    if (line == std::string::npos) {
-        return 0;
-    }
-    const auto begin = line + name.size();
-    return parse_number<pid_t>(trim(status.substr(begin, status.find('\n', begin) - begin)))
-        .value_or(0);
 }
 
 /// A shell script, whose name is an argument of the shell: mysqld_safe, mariadbd-safe.
@@ -312,8 +277,7 @@ std::vector<std::string> server_environment()
 
 bool is_alive(pid_t pid)
 {
-    // The link of a zombie cannot be read.
-    return !link_target(cat("/proc/", pid, "/exe")).empty();
+    return !program_of_process(pid).empty();
 }
 
 bool was_killed(pid_t pid)
@@ -328,9 +292,10 @@ bool was_killed(pid_t pid)
 std::optional<pid_t> find_server(const Settings& settings)
 {
     const auto noted = pid_from_file(settings);
-    auto found = noted && runs_server(*noted, settings) && works_in_datadir(*noted, settings)
-                     ? noted
-                     : pid_from_socket(settings);
+    auto found =
+        noted && runs_server(*noted, settings) && works_in_directory(*noted, settings.datadir)
+            ? noted
+            : pid_from_socket(settings);
     if (!found || !runs_server(*found, settings)) {
         found = pid_by_datadir(settings);
     }
@@ -380,16 +345,16 @@ bool is_out_of_reach(const Settings& settings, pid_t pid)
 
 bool has_supervisor(pid_t server)
 {
-    const auto parent = parent_of(server);
+    const auto parent = stat_of_process(server).parent;
     return parent > 1 && is_safe_script(parent);
 }
 
 void end_supervisor(pid_t server)
 {
-    const auto parent = parent_of(server);
+    const auto parent = stat_of_process(server).parent;
     const auto process = parent > 1 ? process_handle(parent) : Fd();
     // Asked behind the handle: the number may have become another process's before.
-    if (!process.valid() || parent_of(server) != parent || !is_safe_script(parent)) {
+    if (!process.valid() || stat_of_process(server).parent != parent || !is_safe_script(parent)) {
         return;
     }
     log::warning(

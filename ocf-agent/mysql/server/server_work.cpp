@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/process_facts.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/base/whole_file.h"
@@ -16,7 +17,6 @@
 #include <algorithm>
 #include <condition_variable>
 #include <ctime>
-#include <filesystem>
 #include <mutex>
 #include <vector>
 
@@ -66,10 +66,8 @@ bool has_waiting_thread(pid_t process)
 {
     bool waits_for_disk = false;
     bool sleeps = false;
-    std::error_code failed;
-    std::filesystem::directory_iterator thread(cat("/proc/", process, "/task"), failed);
-    for (; !failed && thread != std::filesystem::directory_iterator(); thread.increment(failed)) {
-        const char state = thread_state(read_whole_file(thread->path() / "stat"));
+    for (const auto& thread : threads_of_process(process)) {
+        const char state = state_of_thread(thread);
         waits_for_disk |= state == 'D';
         sleeps |= state == 'S';
         if (state == 'R' || (waits_for_disk && sleeps)) {
@@ -111,16 +109,12 @@ bool WorkMeter::has_worked() const
 
 ThreadMeter::ThreadMeter(pid_t server)
 {
-    std::error_code failed;
-    std::filesystem::directory_iterator thread(cat("/proc/", server, "/task"), failed);
-    for (; !failed && thread != std::filesystem::directory_iterator(); thread.increment(failed)) {
-        const auto status = read_whole_file(thread->path() / "status");
-        const auto sleeps = status.find("\nvoluntary_ctxt_switches:");
-        if (status.find("\nState:\tR") != std::string::npos && sleeps != std::string::npos) {
-            const auto times = read_whole_file(thread->path() / "schedstat");
+    for (const auto& thread : threads_of_process(server)) {
+        const auto status = read_whole_file(thread / "status");
+        if (status.find("\nState:\tR") != std::string::npos) {
+            const auto times = read_whole_file(thread / "schedstat");
             running_.emplace(
-                cat(thread->path().filename().string(),
-                    status.substr(sleeps, status.find('\n', sleeps + 1) - sleeps)),
+                cat(thread.string(), " ", process_figure(status, "voluntary_ctxt_switches")),
                 times.substr(0, times.find(' ')));
         }
     }

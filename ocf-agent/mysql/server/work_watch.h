@@ -7,7 +7,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <string_view>
 
 namespace mmm::mysql {
 
@@ -30,9 +29,5 @@ private:
     std::chrono::steady_clock::time_point looked_at_;
     std::chrono::steady_clock::time_point busy_at_;
 };
-
-/// Pure. Returns the work that a process has done since it began, from /proc/PID/stat and
-/// /proc/PID/io: 100 for each hundredth of a second of CPU time, 1 for each KiB read or written.
-std::uint64_t work_done(std::string_view stat, std::string_view io);
 
 } // namespace mmm::mysql

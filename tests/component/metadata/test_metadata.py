@@ -91,8 +91,11 @@ class TheMetadata:
 
     @needs("xmllint", OCF_TESTER_FOLDER)
     def test_satisfies_the_dtd_of_ocf_tester(self):
-        done = stage.run(["xmllint", "--nonet", "--noout", "--valid", "-"], input=self.text, cwd=OCF_TESTER_FOLDER)
-        self.assert_done(done)
+        self.assert_done(stage.run(["xmllint", "--nonet", "--noout", "--valid", "--path", stage.path("/usr/lib/mmm-ha"),
+                                    "-"], input=self.text, cwd=OCF_TESTER_FOLDER))
+
+    def test_has_no_declaration_at_which_pacemaker_3_logs_an_assertion(self):
+        self.assertNotRegex(self.text, "<!(ATTLIST|ELEMENT|ENTITY)")
 
     @needs("xmllint", PCS_SCHEMA)
     def test_satisfies_the_schema_of_pcs(self):

@@ -5,6 +5,7 @@ import os
 import shutil
 import unittest
 
+from support import stage
 from support.mysql_host import AGENT, PASSWORDS, MysqlTest
 
 OCF_TESTER = "/usr/sbin/ocf-tester"
@@ -20,7 +21,8 @@ class TheAgent(MysqlTest):
         # ocf-tester says nothing of a node, so that it is known by the host's name.
         parameters = {**host.parameters, "masters": host.name, "host_map": f"{host.name}:{host.address}"}
         options = [word for name, value in parameters.items() for word in ("-o", f"{name}={value}")]
-        done = host.run(OCF_TESTER, "-v", "-n", "mysql", *options, agent)
+        done = host.run("env", f"XML_CATALOG_FILES={stage.xml_catalog(os.path.dirname(agent))}",
+                        OCF_TESTER, "-v", "-n", "mysql", *options, agent)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertIn(f"{agent} passed all tests", done.stdout)
         self.assertNotIn("WARN", done.stdout)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """ocf-tester of resource-agents, as anybody would run it on a host that has the agent."""
 import shutil
+import tempfile
 import unittest
 
 from support.vip_net import AGENT, VipTest, stage
@@ -11,8 +12,9 @@ from support.vip_net import AGENT, VipTest, stage
 class OcfTester(VipTest):
     def passes(self, *parameters):
         options = [word for parameter in parameters for word in ("-o", parameter)]
-        done = self.host.run("ocf-tester", "-n", "vip", *options, AGENT,
-                             env={**stage.CLEAN_ENV, "OCF_ROOT": "/usr/lib/ocf"})
+        with tempfile.TemporaryDirectory() as folder:
+            variables = {"OCF_ROOT": "/usr/lib/ocf", "XML_CATALOG_FILES": stage.xml_catalog(folder)}
+            done = self.host.run("ocf-tester", "-n", "vip", *options, AGENT, env={**stage.CLEAN_ENV, **variables})
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertIn(f"{AGENT} passed all tests", done.stdout)
         self.assertNotIn("rc=", done.stdout)

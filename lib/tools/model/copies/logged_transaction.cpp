@@ -5,30 +5,15 @@
 #include "lib/base/byte_cursor.h"
 #include "lib/base/cat.h"
 
+#include <zlib.h>
+
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 
 namespace mmm::model {
 
 namespace {
-
-/// Table n has the CRC-32 of each byte with n zeros behind it, so that eight bytes take one step.
-constexpr auto checksum_tables = [] {
-    constexpr std::uint32_t polynomial = 0xedb88320;
-    std::array<std::array<std::uint32_t, 256>, 8> tables{};
-    for (std::uint32_t byte = 0; byte < 256; ++byte) {
-        auto sum = byte;
-        for (auto& table : tables) {
-            for (int bit = 0; bit < 8; ++bit) {
-                sum = (sum >> 1U) ^ ((sum & 1U) * polynomial);
-            }
-            table.at(byte) = sum;
-        }
-    }
-    return tables;
-}();
 
 std::uint32_t checksum_of_event(std::string_view event)
 {
@@ -45,20 +30,9 @@ bool is_just(std::string_view statement, std::string_view word)
 
 std::uint32_t extend_checksum(std::uint32_t sum, std::string_view bytes)
 {
-    const auto part = [&](std::size_t at, std::uint32_t mixed, std::size_t zeros) {
-        return checksum_tables.at(zeros).at(
-            (mixed ^ static_cast<unsigned char>(bytes[at])) & 0xffU);
-    };
-    sum = ~sum;
-    for (; bytes.size() >= 8; bytes.remove_prefix(8)) {
-        sum = part(0, sum, 7) ^ part(1, sum >> 8U, 6) ^ part(2, sum >> 16U, 5) ^
-              part(3, sum >> 24U, 4) ^ part(4, 0, 3) ^ part(5, 0, 2) ^ part(6, 0, 1) ^
-              part(7, 0, 0);
-    }
-    for (; !bytes.empty(); bytes.remove_prefix(1)) {
-        sum = (sum >> 8U) ^ part(0, sum, 0);
-    }
-    return ~sum;
+    const void* data = bytes.empty() ? "" : bytes.data(); // a null pointer would reset the sum
+    return static_cast<std::uint32_t>(
+        ::crc32_z(sum, static_cast<const Bytef*>(data), bytes.size()));
 }
 
 std::optional<std::string> without_strict_mode(std::string event)

@@ -80,21 +80,7 @@ std::string hexadecimal_literal(std::string_view bytes)
     return text + "'";
 }
 
-std::string between_marks(std::string_view text, char mark)
-{
-    std::string quoted(1, mark);
-    for (const char c : text) {
-        quoted.append(c == mark ? 2 : 1, c);
-    }
-    return quoted + mark;
-}
-
 } // namespace
-
-std::string sql_name(std::string_view name)
-{
-    return between_marks(name, '`');
-}
 
 bool is_readable_text(std::string_view bytes)
 {

@@ -3,12 +3,12 @@
 // Names and strings as SQL that people can read. Pure.
 #pragma once
 
+#include "lib/model/server/sql_name.h"
+
 #include <string>
 #include <string_view>
 
 namespace mmm::model {
-
-std::string sql_name(std::string_view name);
 
 /// True for UTF-8 that means the same in every sql_mode, and that cannot steer a terminal.
 bool is_readable_text(std::string_view bytes);

@@ -108,7 +108,7 @@ TEST(AReason, IsOneShortLineOfPlainCharacters)
 
 std::vector<std::string> files(std::string_view options)
 {
-    return error_log_files(options, "/data", "/run/mysqld/mysqld.pid", "db1");
+    return error_log_files(list_options(options), "/data", "/run/mysqld/mysqld.pid", "db1");
 }
 
 TEST(TheErrorLog, IsNoFileUnlessAnOptionSaysSo)

@@ -10,9 +10,9 @@ namespace {
 TEST(TheOptionsOfAServer, AreNamedAsItsVariables)
 {
     EXPECT_EQ(
-        parse_server_options("mysqld would have been started with the following arguments:\n"
+        by_name(list_options("mysqld would have been started with the following arguments:\n"
                              "--back-log=1 --loose-x=a b --skip_name_resolve --back_log=2 "
-                             "--plugin-load-add=p --plugin_load_add=q \n"),
+                             "--plugin-load-add=p --plugin_load_add=q \n")),
         (ServerOptions{
             {"back_log", "2"},
             {"x", "a b"},
@@ -64,6 +64,21 @@ TEST(AnOptionFile, NamesWhatItIncludes)
         includes_in("# !include /no\n!includedir /etc/d/\n !include  /etc/a b.cnf\r\n");
     EXPECT_THAT(found.files, testing::ElementsAre("/etc/a b.cnf"));
     EXPECT_THAT(found.directories, testing::ElementsAre("/etc/d/"));
+}
+
+TEST(AnOption, IsFoundInAnySpellingAndKeepsItsBlanks)
+{
+    const auto options = list_options(
+        "mariadbd would have been started with the following arguments:\n"
+        "--loose-init-file=/etc/mysql/site.sql --log_bin=/srv/my logs/bin "
+        "--init_connect=SET @a=1 -- why --log-error --relay-log=a --skip-relay_log \n",
+        {"--Port=3307"});
+    EXPECT_EQ(last_value(options, "init_file"), "/etc/mysql/site.sql");
+    EXPECT_EQ(last_value(options, "log_bin"), "/srv/my logs/bin");
+    EXPECT_EQ(last_value(options, "init_connect"), "SET @a=1 -- why");
+    EXPECT_EQ(last_value(options, "log_error"), "");
+    EXPECT_EQ(last_value(options, "relay_log"), std::nullopt);
+    EXPECT_EQ(last_value(options, "port"), "3307");
 }
 
 } // namespace

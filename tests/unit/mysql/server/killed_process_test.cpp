@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/process_facts.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 
 #include <gtest/gtest.h>
@@ -31,12 +32,19 @@ TEST(AKilledProcess, IsNoneThatAnotherSignalWaitsFor)
     EXPECT_FALSE(shows_pending_kill("\nShdPnd:\tx\n"));
 }
 
-TEST(AThread, HasAStateWhateverItsName)
+TEST(AProcess, HasAStateAndTimesWhateverItsName)
 {
-    EXPECT_EQ(thread_state("12 (mariadbd) D 1 12 12 0 -1"), 'D');
-    EXPECT_EQ(thread_state("12 (a) D 1) S) R 1 12"), 'R');
-    EXPECT_EQ(thread_state("12 (mariadbd) "), '\0');
-    EXPECT_EQ(thread_state(""), '\0');
+    const auto seen = parse_process_stat(
+        "4711 (maria db) S) R 1 4711 4711 0 -1 4194560 9 0 0 0 120 30 7 8 20 0 1 0 100 1 1");
+    EXPECT_EQ(seen.name, "maria db) S");
+    EXPECT_EQ(seen.state, 'R');
+    EXPECT_EQ(seen.parent, 1);
+    EXPECT_EQ(seen.processor_time.count(), 1500) << "its own, not that of its children";
+    EXPECT_EQ(seen.started_ms, 1000);
+    EXPECT_EQ(parse_process_stat("12 (mariadbd) ").state, '\0');
+    EXPECT_EQ(parse_process_stat("").state, '\0');
+    EXPECT_EQ(
+        process_figure("cancelled_write_bytes: 9\nwrite_bytes: 1024\n", "write_bytes"), 1024U);
 }
 
 TEST(AProcessThatLives, IsNotLeftInTheKernel)

@@ -19,14 +19,19 @@ LocalServer server(std::vector<std::string> parameters = {})
     return made;
 }
 
+ServerFiles files_in(std::string_view printed, const LocalServer& server)
+{
+    return server_files_in(model::list_options(printed, server.additional_parameters), server);
+}
+
 TEST(TheOptionsOfATemporaryServer, AreAllLooseAndKeepTheirValues)
 {
     EXPECT_EQ(
-        loose_option_file(
+        loose_option_file(model::list_options(
             "mysqld would have been started with the following arguments:\n"
             "--validate_password.length=12 --loose_audit=ON --skip-name-resolve --sql_mode= "
             "--init_connect=SET @a=\"b#\" -- c \n",
-            {"--server-audit-logging=ON"}),
+            {"--server-audit-logging=ON"})),
         "[mysqld]\nloose-validate_password.length=\"12\"\nloose_audit=\"ON\"\n"
         "loose-skip-name-resolve\nloose-sql_mode=\"\"\n"
         "loose-init_connect=\"SET @a=\\\"b#\\\" -- c\"\nloose-server-audit-logging=\"ON\"\n");
@@ -34,15 +39,15 @@ TEST(TheOptionsOfATemporaryServer, AreAllLooseAndKeepTheirValues)
 
 TEST(ABinaryLog, IsNamedByTheOptionFile)
 {
-    EXPECT_EQ(server_files_in("--log-bin=binlog --port=3306", server()).binary_log, "binlog");
+    EXPECT_EQ(files_in("--log-bin=binlog --port=3306", server()).binary_log, "binlog");
     EXPECT_EQ(
-        server_files_in("--log_bin=/var/log/mysql/mysql-bin", server()).binary_log,
+        files_in("--log_bin=/var/log/mysql/mysql-bin", server()).binary_log,
         "/var/log/mysql/mysql-bin");
 }
 
 TEST(ABinaryLog, HasNotTheEndingOfItsOption)
 {
-    const auto files = server_files_in(
+    const auto files = files_in(
         "--log_bin=/var/log/my.sql/mysql-bin.log --log-bin-index=/var/log/bin.index "
         "--relay-log=relay.log",
         server());
@@ -53,28 +58,27 @@ TEST(ABinaryLog, HasNotTheEndingOfItsOption)
 
 TEST(ABinaryLog, InTheDataDirectoryIsNamedRelativeToIt)
 {
+    EXPECT_EQ(files_in("--log-bin=/var/lib/mysql/logs/bin", server()).binary_log, "logs/bin");
+    EXPECT_EQ(files_in("--log-bin=./bin", server()).binary_log, "bin");
+    EXPECT_EQ(files_in("--log_bin=/srv/my logs/bin", server()).binary_log, "/srv/my logs/bin");
     EXPECT_EQ(
-        server_files_in("--log-bin=/var/lib/mysql/logs/bin", server()).binary_log, "logs/bin");
-    EXPECT_EQ(server_files_in("--log-bin=./bin", server()).binary_log, "bin");
-    EXPECT_EQ(
-        server_files_in("--log-bin=/var/lib/mysql2/bin", server()).binary_log,
-        "/var/lib/mysql2/bin");
+        files_in("--log-bin=/var/lib/mysql2/bin", server()).binary_log, "/var/lib/mysql2/bin");
 }
 
 TEST(ABinaryLog, WithoutANameHasThatOfThePidFile)
 {
-    EXPECT_EQ(server_files_in("--log-bin", server()).binary_log, "mysqld-bin");
+    EXPECT_EQ(files_in("--log-bin", server()).binary_log, "mysqld-bin");
 }
 
 TEST(ABinaryLog, MayBeMissingOrNamedByTheCluster)
 {
-    EXPECT_THAT(server_files_in("--port=3306", server()).binary_log, IsEmpty());
-    EXPECT_EQ(server_files_in("--log-bin=one", server({"--log-bin=other"})).binary_log, "other");
+    EXPECT_THAT(files_in("--port=3306", server()).binary_log, IsEmpty());
+    EXPECT_EQ(files_in("--log-bin=one", server({"--log-bin=other"})).binary_log, "other");
 }
 
 TEST(DataElsewhere, IsFound)
 {
-    const auto files = server_files_in(
+    const auto files = files_in(
         "--innodb_log_group_home_dir=/fast/redo --loose-innodb-undo-directory=/fast/undo "
         "--innodb-data-home-dir=/var/lib/mysql/ --relay-log=relay",
         server());
@@ -87,8 +91,9 @@ TEST(DataElsewhere, IsFound)
 TEST(AnEmptyServer, HasWhatCannotBeChangedLater)
 {
     EXPECT_THAT(
-        options_of_empty_server("--innodb-page-size=8k --loose-rpl_semi_sync_replica_enabled=1 "
-                                "--lower_case_table_names=1 --port=3306"),
+        options_of_empty_server(
+            model::list_options("--innodb-page-size=8k --loose-rpl_semi_sync_replica_enabled=1 "
+                                "--lower_case_table_names=1 --port=3306")),
         ElementsAre("--innodb_page_size=8k", "--lower_case_table_names=1"));
 }
 
