@@ -88,8 +88,13 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 *move_role --force* _role_ _host_
 	Moves the writer to a host in REPLICATION_FAIL or REPLICATION_DELAY. This accepts no data loss.
 
+*switchover* [*--now*] [*--cold*] [*--json*] [_host_]
+	Makes _host_ the writer, or the master that a failover would choose, as *move_role* does. Waits for its first
+	commit, and prints for how long writes have paused. With *--now* a writer that lets no new connection in is killed,
+	as in a failover.
+
 *why* [*--json*] [_host_]
-	Lists each problem with its cause and the next step, then advice, then the writer and the failover
+	Lists each problem with its cause and the next step, and its effects below it, then advice, then the writer and the failover
 	candidate. With _host_ the other hosts are left out. Long lines are wrapped on a terminal only.
 
 *plan move_role* [*--json*] _role_ _host_
@@ -113,6 +118,10 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	The writer moves that this node has recorded, newest last: when, from where to where, at whose
 	request, how long nobody could write, what may be missing. Needs no cluster.
 
+*history* [*--json*] _number_
+	One of these moves, a line for each moment: the failure, fencing, refusals, operators' orders, the promotion, and
+	the old writer's return. The number after the last one tells what has happened since.
+
 *restart* [*--pause*] [*--empty-memory-tables*] [*--json*] _host_|*--all*
 	Restarts the server of one host, or of all: slaves first, each caught up before the next.
 	The writer role is moved away first, and each server writes its changed pages before its stop. Ends at the first host that does not return; run it again to
@@ -120,7 +129,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	stopped. MEMORY tables that have rows need *--empty-memory-tables*. *why* shows which settings wait for a restart.
 
 *quarantine* [*--sql*|*--json*] [*--login* _file_] [*--with-kept*] [*--show-passwords*] _host_
-	On a quarantined host: lists the transactions that the writer lacks, by time, table and key. Each is
+	On a host that is quarantined, or has rolled transactions back: lists the transactions that the writer lacks, by time, table and key. Each is
 	compared with the writer's rows, and marked _free_, _same_, _conflict_ or _unknown_. The rows are read with the
 	account in the group [client] of _file_, or else as root. *--sql* prints the free ones. Nothing is applied.
 	*--with-kept* also checks the saved copies of transactions that were rolled back or discarded earlier.
@@ -185,7 +194,10 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 	passed, time, way, acknowledged, failed_requests, lost, steps (step, from, to, without_writes_ms, lost), writer and problems.
 
 *history*
-	moves and losses; rebuilds, if the cluster has made any.
+	moves and losses; rebuilds, if the cluster has made any; with a number also events (time_ms, host, text).
+
+*switchover*
+	writer, from and interruption_ms (null if no commit was seen).
 
 *restart*
 	restarted, restarted_before, left, paused (a host, or null) and writer.

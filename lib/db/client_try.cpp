@@ -16,12 +16,10 @@ namespace mmm::db {
 
 namespace {
 
-using TryEnd = model::ClientTry::End;
-
-/// Both families have this table in InnoDB, and no row is locked. The server refuses the statement
-/// wherever it would refuse the beginning of a write.
-constexpr const char* beginning_of_write =
-    "SELECT 1 FROM mysql.innodb_table_stats WHERE table_name = '' AND 0 FOR UPDATE";
+/// Both families have this table in InnoDB, and no row is locked. With FOR UPDATE the server
+/// refuses the statement wherever it would refuse the beginning of a write.
+constexpr const char* read_of_no_row =
+    "SELECT 1 FROM mysql.innodb_table_stats WHERE table_name = '' AND 0";
 
 /// A try must not stay behind on the server when its connection has given up.
 constexpr const char* short_lock_waits =
@@ -35,24 +33,10 @@ constexpr const char* mysql_open_accounts =
     " /*!50708 AND NOT @@global.require_secure_transport */ AS uses_key FROM mysql.user"
     " /*!50706 WHERE account_locked = 'N' */ ORDER BY 1, 2";
 
-model::ClientTry failed_try(model::ClientTry tried, const Error& error, unsigned number)
-{
-    tried.error_number = number;
-    tried.error = error.message;
-    if (error.code == Errc::unreachable) {
-        tried.end = TryEnd::no_connection;
-    } else if (error.code == Errc::access_denied || error.code == Errc::refused) {
-        tried.end = TryEnd::denied;
-    } else {
-        tried.end = TryEnd::failed;
-    }
-    return tried;
-}
-
 std::vector<std::string> statements_of(const TryWork& work, const std::string& server_id)
 {
     if (work.begins_write) {
-        return {short_lock_waits, beginning_of_write};
+        return {short_lock_waits, cat(read_of_no_row, " FOR UPDATE")};
     }
     std::vector<std::string> statements;
     if (!work.database.empty()) {
@@ -66,19 +50,15 @@ std::vector<std::string> statements_of(const TryWork& work, const std::string& s
 
 } // namespace
 
-model::ClientTry try_as_client(
-    Endpoint endpoint, const Account& account, const TryWork& work, std::chrono::seconds patience)
+model::ClientTry try_as_client(Result<Connection> connection, const TryWork& work)
 {
-    endpoint.connect_limit = patience;
-    unsigned number = 0;
-    auto connection = Connection::open(endpoint, account, Deadline::after(patience), number);
     if (!connection) {
-        return failed_try({}, connection.error(), number);
+        return {connection.error()};
     }
     const auto server = connection->query("SELECT @@global.server_id AS id, @@global.hostname AS "
                                           "name, @@global.read_only = 0 AS is_open");
     if (!server) {
-        return failed_try({}, server.error(), connection->last_error_number());
+        return {server.error()};
     }
     model::ClientTry tried{
         .server_id = server->text(0, "id"),
@@ -86,15 +66,21 @@ model::ClientTry try_as_client(
         .is_encrypted = connection->is_encrypted()};
     // The agent's account may write all the same.
     if (work.begins_write && server->text(0, "is_open") != "1") {
-        return failed_try(tried, {Errc::query_failed, "the server has read_only=ON"}, 0);
+        tried.error = {Errc::query_failed, "the server has read_only=ON"};
+        return tried;
     }
     for (const auto& statement : statements_of(work, tried.server_id)) {
-        const auto done = connection->execute(statement);
-        number = connection->last_error_number();
-        // The manual allows taking SELECT and LOCK TABLES from the agent.
-        if (!done && !(work.begins_write && number == table_access_denied)) {
-            return failed_try(tried, done.error(), number);
+        if (const auto done = connection->execute(statement); !done) {
+            tried.error = done.error();
+            break;
         }
+    }
+    // The table may be missing or locked, and the manual allows taking SELECT and LOCK TABLES from
+    // the agent.
+    if (work.begins_write && tried.error && tried.error->code != Errc::timeout) {
+        const auto read = connection->execute(read_of_no_row);
+        tried.is_own_fault = tried.error->number == table_access_denied ||
+                             (!read && read.error().number == tried.error->number);
     }
     return tried;
 }

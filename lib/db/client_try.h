@@ -7,7 +7,6 @@
 #include "lib/model/host/client_tries.h"
 #include "lib/model/host/ways_in.h"
 
-#include <chrono>
 #include <string>
 
 namespace mmm::db {
@@ -22,9 +21,7 @@ struct TryWork {
     std::string server_id = {};
 };
 
-/// `patience` holds for the connection and for each statement.
-model::ClientTry try_as_client(
-    Endpoint endpoint, const Account& account, const TryWork& work, std::chrono::seconds patience);
+model::ClientTry try_as_client(Result<Connection> connection, const TryWork& work);
 
 Result<model::WaysIn> read_ways_in(Connection& connection);
 

@@ -8,6 +8,7 @@
 #include "lib/base/state_file.h"
 #include "lib/db/client_library.h"
 #include "lib/db/cluster_authority.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/server/server_text.h"
 #include "lib/model/stored/stored_state.h"
 
@@ -15,7 +16,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <cstring>
 #include <utility>
@@ -24,15 +24,6 @@ namespace mmm::db {
 
 namespace {
 
-// Server error numbers, from both families' manuals ("Server Error Message Reference"); the
-// symbolic names differ between the client libraries.
-constexpr unsigned too_many_connections = 1040;
-constexpr unsigned access_denied = 1045;
-constexpr unsigned database_access_denied = 1044;
-constexpr unsigned host_not_privileged = 1130;
-constexpr unsigned privilege_missing = 1227;
-constexpr unsigned secure_transport_required = 3159; // the same in MariaDB since 10.5
-constexpr unsigned client_server_gone = 2006;
 constexpr unsigned client_server_lost = 2013;
 constexpr unsigned client_tls_failed = 2026;
 
@@ -69,14 +60,17 @@ unsigned error_after_login(MYSQL* mysql)
 
 /// MariaDB's library reports an error that comes before the TLS handshake, such as "too many
 /// connections", as a failure to connect, and has the server's number only in its text.
-unsigned error_of_login(MYSQL* mysql)
+std::pair<unsigned, std::string> error_of_login(MYSQL* mysql)
 {
     constexpr std::string_view before_number = "error cannot be verified: ";
-    const unsigned number = client_library().number_of_error(mysql);
-    const std::string_view message = client_library().error(mysql);
+    const std::string message = client_library().error(mysql);
     const auto at = message.find(before_number);
-    const auto rest = at == std::string_view::npos ? "" : message.substr(at + before_number.size());
-    return parse_number<unsigned>(rest.substr(0, rest.find(' '))).value_or(number);
+    const auto rest = at == std::string::npos ? "" : message.substr(at + before_number.size());
+    const auto dash = rest.find(" - ");
+    const auto number = parse_number<unsigned>(rest.substr(0, dash));
+    return number && dash != std::string::npos
+               ? std::pair(*number, rest.substr(dash + 3))
+               : std::pair(client_library().number_of_error(mysql), message);
 }
 
 unsigned whole_seconds(Deadline deadline)
@@ -85,34 +79,22 @@ unsigned whole_seconds(Deadline deadline)
     return static_cast<unsigned>(std::max<long>((milliseconds + 999) / 1000, 1));
 }
 
-/// A server that says so lives: the account's password has expired (1820, 1862), it is locked
-/// (3118, 4151) or has used up its connections (1226), the host is blocked (1129); or client and
-/// server found no way to log in that both know (2012, 2049, 2059, 2061).
-constexpr std::array refusals_of_a_login{
-    1129U, 1226U, 1820U, 1862U, 3118U, 4151U, 2012U, 2049U, 2059U, 2061U};
-
 Errc kind_of(unsigned number)
 {
-    if (std::ranges::find(refusals_of_a_login, number) != refusals_of_a_login.end()) {
+    const auto cause = model::cause_of_error(number);
+    if (model::is_of_account(cause)) {
         return Errc::access_denied;
     }
-    switch (number) {
-    case too_many_connections:
+    if (cause == model::ErrorCause::connection_limit) {
         return Errc::conflict;
-    case access_denied:
-    case database_access_denied:
-    case host_not_privileged:
-    case privilege_missing:
-        return Errc::access_denied;
-    case client_server_gone:
-    case client_server_lost:
-        return Errc::timeout;
-    case secure_transport_required:
-    case client_tls_failed:
-        return Errc::refused;
-    default:
-        return number >= 2000 && number < 3000 ? Errc::unreachable : Errc::query_failed;
     }
+    if (cause == model::ErrorCause::no_answer) {
+        return Errc::timeout;
+    }
+    if (cause == model::ErrorCause::tls) {
+        return Errc::refused;
+    }
+    return number >= 2000 && number < 3000 ? Errc::unreachable : Errc::query_failed;
 }
 
 struct ResultCloser {
@@ -274,8 +256,8 @@ Connection::Connection(Connection&& other) noexcept = default;
 Connection& Connection::operator=(Connection&& other) noexcept = default;
 Connection::~Connection() = default;
 
-Result<Connection> Connection::connect(
-    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
+Result<Connection>
+Connection::connect(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
     auto handle = std::make_unique<Handle>();
     MYSQL* mysql = handle->mysql;
@@ -304,23 +286,24 @@ Result<Connection> Connection::connect(
                                   0) != nullptr;
     if (!is_logged_in ||
         client_library().real_query(mysql, session_settings, std::strlen(session_settings)) != 0) {
-        error_number =
-            is_logged_in || patience.passed() ? error_after_login(mysql) : error_of_login(mysql);
-        const bool was_verified_before = error_number == client_tls_failed &&
+        auto [number, words] = error_of_login(mysql);
+        number = is_logged_in || patience.passed() ? error_after_login(mysql) : number;
+        const bool was_verified_before = number == client_tls_failed &&
                                          endpoint.tls == Tls::required &&
                                          endpoint.tls_ca == trusted_authorities;
         return Error{
-            kind_of(error_number),
+            kind_of(number),
             cat("could not connect to ",
                 endpoint.to_text(),
                 " as ",
                 account.user,
                 ": ",
-                client_library().error(mysql),
+                words,
                 was_verified_before
                     ? "; that server has shown a certificate of the cluster before: type "
                       "\"mmm_config host\" there, and restart it"
-                    : "")};
+                    : ""),
+            number};
     }
     std::string_view version = client_library().get_server_info(mysql);
     if (version.starts_with(replication_version_hack)) {
@@ -333,8 +316,8 @@ Result<Connection> Connection::connect(
 /// The server logs each refused login, so its demand is noted for all programs of this host. The
 /// error is that of the attempt in plain text: with TLS, MariaDB's library reports "too many
 /// connections" as a failure of its own, which looks like a dead server.
-Result<Connection> Connection::connect_as_demanded(
-    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
+Result<Connection>
+Connection::connect_as_demanded(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
     auto login = cat(account.user, "@", endpoint.to_text());
     std::ranges::replace(login, '/', '_');
@@ -344,12 +327,12 @@ Result<Connection> Connection::connect_as_demanded(
     const bool has_demanded = version_of(note).has_value();
     if (has_demanded) {
         const auto at_once = deadline.within(std::chrono::milliseconds(500));
-        auto connection = connect(secure, account, deadline, error_number);
+        auto connection = connect(secure, account, deadline);
         if (connection || connection.error().code == Errc::access_denied || at_once.passed()) {
             return connection;
         }
     }
-    auto plain = connect(endpoint, account, deadline, error_number);
+    auto plain = connect(endpoint, account, deadline);
     if (plain && has_demanded) {
         ::unlink(note.c_str());
     }
@@ -357,8 +340,7 @@ Result<Connection> Connection::connect_as_demanded(
         (plain.error().code != Errc::refused && plain.error().code != Errc::access_denied)) {
         return plain;
     }
-    unsigned second_error = 0;
-    auto again = connect(secure, account, deadline, second_error);
+    auto again = connect(secure, account, deadline);
     if (again && again->is_encrypted()) {
         static_cast<void>(write_state_file(note, {})); // only root can, and others just try twice
     }
@@ -383,8 +365,7 @@ Connection Connection::verified_if_possible(
     }
     auto strict = endpoint;
     strict.tls = Tls::required;
-    unsigned error_number = 0;
-    auto verified = connect(strict, account, deadline, error_number);
+    auto verified = connect(strict, account, deadline);
     // Only root can write the notes.
     if (verified && verified->is_encrypted()) {
         static_cast<void>(write_public_state_file(
@@ -393,7 +374,7 @@ Connection Connection::verified_if_possible(
             Lasting::durable));
         return *std::move(verified);
     }
-    if (error_number == client_tls_failed) {
+    if (!verified && verified.error().number == client_tls_failed) {
         static_cast<void>(write_state_file(failure_note, attempt));
     }
     return std::move(*this);
@@ -402,24 +383,17 @@ Connection Connection::verified_if_possible(
 Result<Connection>
 Connection::open(const Endpoint& endpoint, const Account& account, Deadline deadline)
 {
-    unsigned error_number = 0;
-    return open(endpoint, account, deadline, error_number);
-}
-
-Result<Connection> Connection::open(
-    const Endpoint& endpoint, const Account& account, Deadline deadline, unsigned& error_number)
-{
     const bool over_network = endpoint.socket.empty();
     if (over_network && endpoint.tls == Tls::if_demanded) {
-        return connect_as_demanded(endpoint, account, deadline, error_number);
+        return connect_as_demanded(endpoint, account, deadline);
     }
-    auto connection = connect(endpoint, account, deadline, error_number);
+    auto connection = connect(endpoint, account, deadline);
     if (!connection && over_network && endpoint.tls == Tls::preferred &&
         connection.error().code == Errc::refused) {
         // It offers TLS of a kind that this library does not speak any more (MySQL 5.6).
         auto plain = endpoint;
         plain.tls = Tls::off;
-        return connect(plain, account, deadline, error_number);
+        return connect(plain, account, deadline);
     }
     if (connection && endpoint.tls == Tls::preferred && !endpoint.tls_ca.empty() &&
         connection->is_encrypted()) {
@@ -449,8 +423,9 @@ Result<Rows> Connection::query(const std::string& sql)
     const std::unique_ptr<MYSQL_RES, ResultCloser> result(client_library().store_result(mysql));
     if (result == nullptr) {
         if (client_library().number_of_error(mysql) != 0) {
+            const auto number = last_error_number();
             return Error{
-                kind_of(last_error_number()), cat("no answer: ", client_library().error(mysql))};
+                kind_of(number), cat("no answer: ", client_library().error(mysql)), number};
         }
         return Rows{};
     }
@@ -498,13 +473,11 @@ Result<> Connection::request_binary_log(
 
 Error Connection::failure() const
 {
+    const auto number = last_error_number();
     return Error{
-        kind_of(last_error_number()),
-        cat("statement failed: ",
-            message_of_error(handle_->mysql),
-            " (error ",
-            last_error_number(),
-            ")")};
+        kind_of(number),
+        cat("statement failed: ", message_of_error(handle_->mysql), " (error ", number, ")"),
+        number};
 }
 
 unsigned Connection::last_error_number() const

@@ -62,16 +62,9 @@ public:
     /// session has autocommit, no time limit, and its own sql_mode, whatever the server's defaults.
     /// Errors: unreachable, access_denied, timeout; conflict for "too many connections" (the server
     /// is alive); refused when TLS is required and the server has no TLS or an unacceptable
-    /// certificate.
+    /// certificate. Each error has its number.
     static Result<Connection>
     open(const Endpoint& endpoint, const Account& account, Deadline deadline);
-
-    /// The same. On failure, `error_number` is set to the server's or the client library's code.
-    static Result<Connection> open(
-        const Endpoint& endpoint,
-        const Account& account,
-        Deadline deadline,
-        unsigned& error_number);
 
     Connection(Connection&& other) noexcept;
     Connection& operator=(Connection&& other) noexcept;
@@ -120,17 +113,11 @@ private:
 
     /// The error of the statement that has just failed.
     [[nodiscard]] Error failure() const;
-    static Result<Connection> connect(
-        const Endpoint& endpoint,
-        const Account& account,
-        Deadline deadline,
-        unsigned& error_number);
+    static Result<Connection>
+    connect(const Endpoint& endpoint, const Account& account, Deadline deadline);
 
-    static Result<Connection> connect_as_demanded(
-        const Endpoint& endpoint,
-        const Account& account,
-        Deadline deadline,
-        unsigned& error_number);
+    static Result<Connection>
+    connect_as_demanded(const Endpoint& endpoint, const Account& account, Deadline deadline);
 
     /// Returns a verified connection in place of this one, if the server allows that.
     Connection

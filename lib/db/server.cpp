@@ -14,10 +14,8 @@
 
 namespace mmm::db {
 
-Result<std::unique_ptr<Server>>
-connect_server(const Endpoint& endpoint, const Account& account, Deadline deadline)
+Result<std::unique_ptr<Server>> server_on(Result<Connection> connection, const Endpoint& endpoint)
 {
-    auto connection = Connection::open(endpoint, account, deadline);
     RETURN_IF_ERROR(connection);
     const auto& version = connection->server_version();
     if (const auto parsed = model::ServerVersion::parse(version);
@@ -33,6 +31,12 @@ connect_server(const Endpoint& endpoint, const Account& account, Deadline deadli
             " is version ",
             version,
             "; this release supports MariaDB 10.5 and later, and MySQL 5.6 and later")};
+}
+
+Result<std::unique_ptr<Server>>
+connect_server(const Endpoint& endpoint, const Account& account, Deadline deadline)
+{
+    return server_on(Connection::open(endpoint, account, deadline), endpoint);
 }
 
 } // namespace mmm::db

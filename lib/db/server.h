@@ -284,4 +284,7 @@ public:
 Result<std::unique_ptr<Server>>
 connect_server(const Endpoint& endpoint, const Account& account, Deadline deadline);
 
+/// The same, for a caller that has made the connection itself.
+Result<std::unique_ptr<Server>> server_on(Result<Connection> connection, const Endpoint& endpoint);
+
 } // namespace mmm::db

@@ -5,7 +5,7 @@ mmm_library(mmm_model
     server/account_statements.cpp server/error_log.cpp server/filters.cpp server/local_changes.cpp server/log_place.cpp
     server/outside_source.cpp server/preflight.cpp server/preflight_data.cpp server/privileges.cpp server/server_text.cpp
     server/variable_table.cpp server/version_rule.cpp server/waiting_settings.cpp server/event_record.cpp server/cached_pages.cpp
-    history/move_history.cpp history/move_history_text.cpp
+    history/incident.cpp history/move_history.cpp history/move_history_text.cpp
     host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
     host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/disk_usage.cpp host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
@@ -28,5 +28,5 @@ mmm_library(mmm_model
     configuration/cluster_description.cpp configuration/configuration_in_effect.cpp
     server/server_version.cpp writer/transaction_drain.cpp host/commit_hang.cpp cluster/failure_expiry.cpp
     promotion/stored_inputs.cpp term/final_position.cpp writer/semi_sync_change.cpp following/lost_by_writer.cpp
-    server/shown_value.cpp server/server_options.cpp)
+    server/shown_value.cpp server/server_options.cpp server/error_causes.cpp host/check_schedule.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

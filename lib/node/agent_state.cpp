@@ -12,6 +12,7 @@
 #include "lib/node/agent_state_file.h"
 #include "lib/node/host_memory.h"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <string_view>
@@ -98,7 +99,6 @@ void list_watch_fields(auto& table, auto& state)
     table.field("survey.unsettled", state.writer_watch.is_unsettled);
     table.field("survey.suspicious", state.writer_watch.is_suspicious);
     table.field("survey.failed", state.writer_watch.has_failed);
-    table.field("survey.doubts", state.writer_watch.doubts);
     table.field("survey.alone", state.writer_watch.is_alone);
     table.field("commits.progress", state.commits.progress);
     table.field("commits.unchanged_since_ms", state.commits.unchanged_since_ms);
@@ -109,31 +109,15 @@ void list_watch_fields(auto& table, auto& state)
     table.field("alone.confirmed_at_ms", state.alone.confirmed_at_ms);
     table.field_if_set("alone.hosts", state.alone.hosts);
     table.field_if_set("alone.counted_at_ms", state.alone.counted_at_ms);
-    table.field_if_set("alone.default_doubts", state.alone.default_doubts);
     table.field("alone.obstacle", state.alone.obstacle);
     table.field("alone.settled_commits", state.alone.settled_commits);
-    table.field("alone.hold_doubts", state.alone.hold_doubts);
     table.field_if_set("notes.written_at_ms", state.notes.written_at_ms);
     table.field_if_set("notes.compared", state.notes.compared);
     table.field_if_set("notes.report", state.notes.report);
     table.field_if_set("notes.unsynced", state.notes.has_unsynced_commits);
     table.field_if_set("notes.files", state.notes.files);
-    table.field_if_set("notes.doubts", state.notes.doubts);
     table.field("chance.move", state.writers_chance.move);
     table.field("chance.until_ms", state.writers_chance.until_ms);
-    table.field("promise.variables_at_ms", state.promise.variables_at_ms);
-    table.field("promise.variables", state.promise.variable_doubts);
-    table.field("promise.log_fault", state.promise.log_fault);
-    table.field("promise.log_filters", state.promise.has_seen_log_filters);
-    table.field("promise.host_at_ms", state.promise.host_at_ms);
-    table.field("promise.host", state.promise.host_doubts);
-    table.field("logins.tried_at_ms", state.logins.tried_at_ms);
-    table.field("logins.failed", state.logins.failed);
-    table.field("logins.doubts", state.logins.doubts);
-    table.field("logins.accounts", state.logins.accounts);
-    table.field("logins.refusing", state.logins.is_refusing);
-    table.field_if_set("logins.statements", state.logins.statements);
-    table.field("clients.doubts", state.clients.doubts);
     table.field("clients.shut_out", state.clients.shut_out);
     table.field("clients.may_move", state.clients.may_move);
     table.field("clients.writer_shut_out", state.clients.is_writer_shut_out);
@@ -179,8 +163,6 @@ void list_state_fields(auto& table, auto& state)
     table.field("writer_left_at_ms", state.writers_loss.left_at_ms);
     table.field("writer_fenced_at_ms", state.writers_loss.fenced_at_ms);
     table.field("compared_configuration", state.compared_configuration);
-    table.field("site_doubts", state.site_doubts);
-    table.field_if_set("try_doubts", state.try_doubts);
     table.field("asks_for_move_until_ms", state.asks_for_move_until_ms);
     if (table.has("ring_offer", state.ring_offer)) {
         table.field("ring_offer", *state.ring_offer);
@@ -217,6 +199,13 @@ void list_state_fields(auto& table, auto& state)
         table.field("untold.possible_loss", move->possible_loss, as_sentences);
         table.field("untold.accepted_loss", move->accepted_loss, as_sentences);
     }
+    table.fields_with_prefix("doubts.", state.doubts);
+    table.fields_with_prefix("overdue.", state.overdue);
+    table.fields_with_prefix("due.", state.due);
+    if (table.has("log_fault", state.log_fault)) {
+        table.field("log_fault", *state.log_fault);
+    }
+    table.field_if_set("refuses_logins", state.refuses_logins);
     table.fields_with_prefix("wanted.", state.wanted);
     table.fields_with_prefix("published.", state.published);
 }
@@ -233,6 +222,20 @@ AgentState parse_agent_state(const std::string& resource, const StateValues& val
         state.host.flaps = read_flap_window(resource);
     }
     return state;
+}
+
+std::vector<model::Doubt> AgentState::doubts_of(std::string_view name) const
+{
+    const auto found = doubts.find(name);
+    return model::parse_doubts(found == doubts.end() ? "" : found->second);
+}
+
+bool AgentState::has_doubt(model::Trouble trouble) const
+{
+    return std::ranges::any_of(doubts, [&](const auto& each) {
+        return std::ranges::count(
+                   model::parse_doubts(each.second), trouble, &model::Doubt::trouble) > 0;
+    });
 }
 
 ToldPromotion told_promotion(const AgentState& state)
@@ -310,11 +313,6 @@ Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".compare-lock"), deadline);
-}
-
-Result<FileLock> lock_logins(const std::string& resource, Deadline deadline)
-{
-    return FileLock::take(model::lock_or_socket(resource, ".login-lock"), deadline);
 }
 
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline)

@@ -10,6 +10,7 @@
 #include "lib/db/server.h"
 #include "lib/model/following/worker_watch.h"
 #include "lib/model/host/commit_wait.h"
+#include "lib/model/host/doubts.h"
 #include "lib/model/host/host_progress.h"
 #include "lib/model/host/host_state.h"
 #include "lib/model/host/version_standing.h"
@@ -138,42 +139,14 @@ struct WriterWatch {
     bool is_unsettled = false;
     bool is_suspicious = false;
     bool has_failed = false; ///< the last survey failed
-    std::string doubts = {}; ///< model::encode_doubts()
     /// True if the term's record may say that the writer commits without a replica.
     bool is_alone = false;
 
     bool operator==(const WriterWatch&) const = default;
 };
 
-/// The last checks of what lossless failover depends on. Times are in milliseconds of uptime.
-struct PromiseWatch {
-    std::int64_t variables_at_ms = 0;
-    std::string variable_doubts; ///< model::encode_doubts()
-    std::string log_fault;       ///< model::log_fault()
-    bool has_seen_log_filters = false;
-    std::int64_t host_at_ms = 0;
-    std::string host_doubts;
-
-    bool operator==(const PromiseWatch&) const = default;
-};
-
-/// The last tests of the logins that a failover needs (login_watch.h).
-struct LoginWatch {
-    std::int64_t tried_at_ms = 0; ///< of uptime
-    std::string failed = {};      ///< model::encode_logins()
-    std::string doubts = {};      ///< model::encode_doubts()
-    std::string accounts = {};    ///< db::ServerExpiries::digest, as last reported to the cluster
-
-    /// True if another host has reported that it cannot log in here.
-    bool is_refusing = false;
-    std::string statements = {}; ///< db::ServerExpiries::statements at the last look
-
-    bool operator==(const LoginWatch&) const = default;
-};
-
-/// What mmm_mond has found from a client's point of view (mond/client_view.h).
+/// What mmm_mond has found from a client's point of view (mond/check_table.h).
 struct ClientView {
-    std::string doubts = {}; ///< model::encode_doubts()
     /// On the writer: as in model::WritersReach.
     std::string shut_out = {};
     bool may_move = false;
@@ -197,14 +170,10 @@ struct AloneWatch {
     /// How many hosts can acknowledge commits, and the uptime at which they were counted.
     std::size_t hosts = 0;
     std::int64_t counted_at_ms = 0;
-    /// model::encode_doubts(). Set while the writer still commits as with durability=available,
-    /// although the default is lossless.
-    std::string default_doubts = {};
     /// Why the writer could not commit without a replica, as last logged.
     std::string obstacle = {};
     /// model::KilledCommits::settled()
     std::uint64_t settled_commits = 0;
-    std::string hold_doubts = {}; ///< model::encode_doubts(), while the commit guard holds clients
 
     bool operator==(const AloneWatch&) const = default;
 };
@@ -216,7 +185,6 @@ struct NotesWatch {
     std::string compared = {};
     std::string report = {}; ///< model::NotesReport, as last told to the cluster
     std::string files = {};  ///< model::OwnData::files of the data that `report` is about
-    std::string doubts = {}; ///< model::encode_doubts()
     /// True while the server may have commits that are not on its disk, for the term's record.
     bool has_unsynced_commits = false;
 
@@ -271,18 +239,22 @@ struct AgentState {
     WriterWatch writer_watch;
     model::CommitWatch commits;
     AloneWatch alone;
-    PromiseWatch promise;
     NotesWatch notes;
-    LoginWatch logins;
+    /// By the name of a check, or of other work that has them: model::encode_doubts().
+    Values doubts;
+    /// By the name of a check, in uptime: when it counts as overdue, or when a monitor runs it
+    /// next.
+    std::map<std::string, std::int64_t, std::less<>> overdue;
+    std::map<std::string, std::int64_t, std::less<>> due;
+    /// model::log_fault(); nothing until the server has told the filters of its binary log.
+    std::optional<std::string> log_fault;
+    /// True if another host has reported that it cannot log in here.
+    bool refuses_logins = false;
     ClientView clients;
     /// Since when the server has been too busy for every monitor, in uptime; 0 if it has answered.
     std::int64_t busy_since_ms = 0;
     /// True from a stop's report of HARD_OFFLINE until the end of that stop.
     bool is_stopping = false;
-    /// The warnings from the last check of the other site: model::encode_doubts().
-    std::string site_doubts;
-    /// The same from the tries of what clients do (mond/trying_client.h).
-    std::string try_doubts;
     /// A read-only master's model::ring_offer(), as last told to the cluster.
     std::optional<std::string> ring_offer;
     /// On the writer: the offers with which its link was started.
@@ -296,6 +268,9 @@ struct AgentState {
     /// What the server had executed when its relay log was last fetched again.
     std::string fetched_again_at;
     model::WorkerWatch workers;
+
+    [[nodiscard]] std::vector<model::Doubt> doubts_of(std::string_view name) const;
+    [[nodiscard]] bool has_doubt(model::Trouble trouble) const;
 
     bool operator==(const AgentState&) const = default;
 };
@@ -355,9 +330,6 @@ Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
 
 /// Held by the process that compares this host's data by itself.
 Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline);
-
-/// Held by the process that tests logins.
-Result<FileLock> lock_logins(const std::string& resource, Deadline deadline);
 
 /// Held while writing this host's report to the cluster.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);

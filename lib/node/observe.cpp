@@ -19,15 +19,14 @@ namespace {
 constexpr std::chrono::milliseconds greeting_limit{1000};
 
 /// A server that is full lets the agent in as soon as somebody leaves.
-Result<std::unique_ptr<db::Server>> connect_when_there_is_room(
-    const db::Endpoint& endpoint, const db::Account& account, Deadline deadline, Deadline patience)
+template<typename Connect>
+Result<std::unique_ptr<db::Server>>
+connect_when_there_is_room(Deadline patience, const Connect& connect)
 {
     constexpr std::chrono::milliseconds pause{20};
-    return ask_until(
-        patience,
-        pause,
-        [&] { return db::connect_server(endpoint, account, deadline); },
-        [](const auto& server) { return server || server.error().code != Errc::conflict; });
+    return ask_until(patience, pause, connect, [](const auto& server) {
+        return server || server.error().code != Errc::conflict;
+    });
 }
 
 } // namespace
@@ -50,8 +49,9 @@ connect_local(const Settings& settings, Deadline deadline, std::chrono::millisec
     auto accounts = read_accounts(settings);
     RETURN_IF_ERROR(accounts);
     const auto connect = [&](const db::Endpoint& endpoint) {
-        return connect_when_there_is_room(
-            endpoint, accounts->agent, deadline, deadline.within(patience));
+        return connect_when_there_is_room(deadline.within(patience), [&] {
+            return db::connect_server(endpoint, accounts->agent, deadline);
+        });
     };
     db::Endpoint endpoint;
     endpoint.socket = settings.socket;
@@ -75,24 +75,25 @@ Result<std::unique_ptr<db::Server>> connect_over_network(
     RETURN_IF_ERROR(accounts);
     const auto endpoint = endpoint_of(settings, host);
     RETURN_IF_ERROR(endpoint);
-    return connect_when_there_is_room(*endpoint, accounts->agent, deadline, patience);
+    return connect_when_there_is_room(patience, [&] {
+        return db::server_on(
+            try_login(settings, {host, *endpoint, accounts->agent}, deadline), *endpoint);
+    });
 }
 
 } // namespace
-
-Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host)
-{
-    const auto address = host_address(settings, host);
-    RETURN_IF_ERROR(address);
-    auto endpoint = endpoint_at(settings, *address);
-    endpoint.port = port_of(settings, host);
-    return endpoint;
-}
 
 Result<std::unique_ptr<db::Server>>
 connect_host(const Settings& settings, const std::string& host, Deadline deadline)
 {
     return connect_over_network(settings, host, deadline, deadline);
+}
+
+void note_error(model::HostFacts& host, const Error& error)
+{
+    host.error = error.message;
+    host.error_number = error.number;
+    host.denied = is_refusal_of_a_living_server(error.code);
 }
 
 model::HostFacts
@@ -108,8 +109,7 @@ observe_local(const Settings& settings, const std::string& host, db::Server& ser
     if (facts) {
         seen.facts = std::move(*facts);
     } else {
-        seen.error = facts.error().message;
-        seen.denied = is_refusal_of_a_living_server(facts.error().code);
+        note_error(seen, facts.error());
     }
     return seen;
 }
@@ -129,8 +129,7 @@ model::HostFacts observe_fully(
             return now;
         }
         seen.facts.reset();
-        seen.error = read.error().message;
-        seen.denied = is_refusal_of_a_living_server(read.error().code);
+        note_error(seen, read.error());
         seen.unread = !seen.denied;
     } else if (seen.facts->link && seen.facts->link->relay_log_lost) {
         seen.error =
@@ -155,8 +154,7 @@ model::HostFacts not_let_in(const Settings& settings, const std::string& host, c
     model::HostFacts seen;
     seen.name = host;
     seen.is_master = settings.is_master(host);
-    seen.error = error.message;
-    seen.denied = is_refusal_of_a_living_server(error.code);
+    note_error(seen, error);
     return seen;
 }
 
@@ -247,6 +245,7 @@ std::vector<model::PreflightHost> observe_for_preflight(
         auto server = connect_host(settings, host.name, deadline);
         if (!server) {
             host.unreachable = server.error().message;
+            host.error_number = server.error().number;
             return;
         }
         if (auto facts = (*server)->read_facts()) {

@@ -8,6 +8,7 @@
 #include "lib/db/server.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/writer/host_facts.h"
+#include "lib/node/login_keeper.h"
 #include "lib/node/settings.h"
 
 #include <memory>
@@ -34,13 +35,13 @@ constexpr std::chrono::milliseconds patience_with_clients{3000};
 Result<std::unique_ptr<db::Server>>
 connect_local(const Settings& settings, Deadline deadline, std::chrono::milliseconds patience = {});
 
-/// Returns the endpoint of a host's server, or of an external source.
-Result<db::Endpoint> endpoint_of(const Settings& settings, const std::string& host);
-
 /// Connects to another host's server over the network. Retries until the deadline while the server
 /// has no free connection.
 Result<std::unique_ptr<db::Server>>
 connect_host(const Settings& settings, const std::string& host, Deadline deadline);
+
+/// Notes in `host` why its server could not be read.
+void note_error(model::HostFacts& host, const Error& error);
 
 /// Reads one host's server facts over an existing connection. Leaves the host's address empty: a
 /// monitor must not wait for a name service.

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/server/preflight_data.h"
 #include "lib/model/server/variable_table.h"
 #include "lib/model/stored/stored_state.h"
@@ -230,8 +231,9 @@ Result<Preflight::Comparison> AgentPreflight::compare_data(
                     host.name,
                     " does not answer, so its data could not be compared with the other hosts' (",
                     host.unreachable,
-                    "): check that the server runs, its bind_address, and firewalls; or leave the "
-                    "host out: pcs node standby ",
+                    "): if the server runs, ",
+                    model::step_for_error(host.error_number, host.name),
+                    "; or leave the host out: pcs node standby ",
                     host.name));
         }
     }

@@ -99,10 +99,12 @@ std::vector<std::string> lease_warnings(const model::ClusterDescription& current
     }
     const auto token = last_time_in(
         host.run({"corosync-cmapctl", "-g", "runtime.config.totem.token"}).value_or(""));
-    const auto warning = token ? model::lease_against_token(lease, *token)
-                               : "could not read Corosync's token timeout; the parameter lease "
-                                 "must be longer than twice that timeout";
-    return warning.empty() ? std::vector<std::string>() : std::vector{cat("warning: ", warning)};
+    if (!token) {
+        return {"warning: could not read Corosync's token timeout; the parameter lease must be "
+                "longer than twice that timeout"};
+    }
+    const auto fault = model::lease_against_token(lease, *token);
+    return fault ? std::vector{cat("warning: ", fault->text())} : std::vector<std::string>();
 }
 
 std::vector<std::string> totem_options(const model::ClusterTiming& timing)

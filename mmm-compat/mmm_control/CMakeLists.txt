@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 mmm_library(mmm_control_commands
-    accept_loss.cpp admin.cpp command_line.cpp commands.cpp control_declaration.cpp history.cpp json_replies.cpp modes.cpp move_role.cpp
+    accept_loss.cpp admin.cpp command_line.cpp commands.cpp control_declaration.cpp history.cpp json_replies.cpp modes.cpp move_role.cpp switchover.cpp
     pacemaker_cluster.cpp preview.cpp replies.cpp watch.cpp why.cpp
     drill.cpp plan_lose.cpp rehearsal_replies.cpp restart.cpp status.cpp early_flush.cpp warm_up.cpp
     bug_report.cpp compare.cpp quarantine.cpp report_sources.cpp stranded_log.cpp table_queries.cpp)

@@ -74,7 +74,7 @@ void check_logins(
     const auto& candidate = situation.candidate.name;
     for (const auto& host : roles.hosts) {
         if (const auto* doubt = model::find_failed_login(host.doubts, candidate)) {
-            situation.failed_logins.push_back(cat("on ", host.name, " ", doubt->text));
+            situation.failed_logins.push_back(cat("on ", host.name, " ", doubt->text()));
         }
     }
     const auto accounts = mysql::read_accounts(settings);

@@ -203,7 +203,7 @@ std::string help_text(std::string_view name)
         help_line("<command> --help", "the same"));
 }
 
-std::string help_for_invalid(std::string_view line)
+std::string invalid_command_reply(std::string_view line)
 {
     const ControlDeclaration declaration;
     auto words = split(line);
@@ -211,23 +211,20 @@ std::string help_for_invalid(std::string_view line)
         words.erase(words.begin());
     }
     const auto typed = words.empty() ? std::string() : words.front();
-    if (declaration.details(typed) != nullptr) {
-        return usage_lines(declaration, true, typed).empty() ? cat("Usage:\n",
-                                                                   forms_of(declaration, typed),
-                                                                   "\n'mmm_control help ",
-                                                                   typed,
-                                                                   "' explains the options.\n")
-                                                             : help_text();
+    const auto invalid = cat("Invalid command '", line, "'");
+    const bool is_known = declaration.details(typed) != nullptr;
+    if (is_known && usage_lines(declaration, true, typed).empty()) {
+        return cat(
+            invalid,
+            "\n\nUsage:\n",
+            forms_of(declaration, typed),
+            "\n'mmm_control help ",
+            typed,
+            "' explains the options.\n");
     }
-    const auto nearest = nearest_commands(declaration, typed);
-    if (nearest.empty()) {
-        return help_text();
-    }
-    auto text = cat("Did you mean '", join(nearest, "' or '"), "'?\n");
-    for (const auto& name : nearest) {
-        text += forms_of(declaration, name);
-    }
-    return cat(text, "\n'mmm_control help' lists all commands.\n");
+    const auto nearest = is_known ? command::Words() : nearest_commands(declaration, typed);
+    return nearest.empty() ? cat(invalid, "\n\n", help_text())
+                           : cat(invalid, ". Did you mean '", join(nearest, "' or '"), "'?");
 }
 
 } // namespace mmm::control

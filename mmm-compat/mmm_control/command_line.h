@@ -31,6 +31,8 @@ enum class Verb {
     set_ip,
     // Not MMM's:
     move_role_now,
+    switchover,
+    switchover_now,
     history,
     restart,
     quarantine,
@@ -93,9 +95,9 @@ complete_command_line(const std::vector<std::string>& arguments, const ViewOfClu
 /// a name: the forms of that command, its options and examples.
 std::string help_text(std::string_view name = {});
 
-/// What follows "Invalid command": the commands nearest to a mistyped word, or the forms of a
-/// command that got wrong arguments. The whole help, as from MMM, when no command is near, and for
-/// wrong arguments of MMM's own commands.
-std::string help_for_invalid(std::string_view line);
+/// "Invalid command", with the commands nearest to a mistyped word in the same line, or with the
+/// forms of a command that got wrong arguments. The whole help, as from MMM, when no command is
+/// near, and for wrong arguments of MMM's own commands.
+std::string invalid_command_reply(std::string_view line);
 
 } // namespace mmm::control

@@ -20,6 +20,7 @@
 #include "mmm-compat/mmm_control/quarantine.h"
 #include "mmm-compat/mmm_control/restart.h"
 #include "mmm-compat/mmm_control/status.h"
+#include "mmm-compat/mmm_control/switchover.h"
 #include "mmm-compat/mmm_control/watch.h"
 #include "mmm-compat/mmm_control/why.h"
 
@@ -189,6 +190,9 @@ Reply run_command(const CommandLine& line, const CommandContext& context, Limits
     case Verb::move_role_by_force:
     case Verb::move_role_now:
         return move_role(line, context, limits);
+    case Verb::switchover:
+    case Verb::switchover_now:
+        return switchover(line, context, limits);
     case Verb::set_online:
     case Verb::set_offline:
         return set_host_state(line, context, limits);

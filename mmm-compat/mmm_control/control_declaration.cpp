@@ -133,6 +133,11 @@ void ControlDeclaration::add_states_and_modes()
     add_of_mmm(Verb::set_passive, {"set_passive", "switch into passive mode."});
 }
 
+constexpr Usage now_option{
+    "--now",
+    "skip the checks for replication lag and long transactions, and the warming; clients may wait "
+    "longer"};
+
 void ControlDeclaration::add_moves()
 {
     describe(
@@ -159,13 +164,7 @@ void ControlDeclaration::add_moves()
          "move the writer to a host in REPLICATION_FAIL or REPLICATION_DELAY; this accepts no data "
          "loss"},
         &flag_);
-    add_option(
-        move,
-        {"--now",
-         "skip the checks for replication lag and long transactions, and the warming; clients may "
-         "wait longer"},
-        &flag_)
-        .excludes(force);
+    add_option(move, now_option, &flag_).excludes(force);
     add_cold(move);
     add_argument(move, "role", roles()).required();
     add_argument(move, "host", hosts()).required();
@@ -206,6 +205,21 @@ void ControlDeclaration::add_status_and_why()
     auto& why = only_reads(add(program_, "why", Verb::why));
     add_json(why);
     add_argument(why, "host", hosts());
+
+    usages_.push_back({"switchover [--now] [<host>]", "make the other master the writer"});
+    describe(
+        "switchover",
+        "Makes <host> the writer, or the master that a failover would choose. Waits until it "
+        "commits, and prints for how long writes have paused.",
+        {"switchover", "switchover M2"});
+    auto& switchover = add(program_, "switchover", Verb::switchover, [this] {
+        parsed_.verb = flag_ ? Verb::switchover_now : Verb::switchover;
+        return true;
+    });
+    add_option(switchover, now_option, &flag_);
+    add_cold(switchover);
+    add_json(switchover);
+    add_argument(switchover, "host", hosts());
 }
 
 void ControlDeclaration::add_plan()
@@ -275,17 +289,21 @@ void ControlDeclaration::add_drill_and_history()
     add_json(drill);
 
     usages_.push_back({"history [--last <n>] [--json]", "list switchovers and failovers"});
+    usages_.push_back({"history [--json] <number>", "tell one of them, from its cause on"});
     describe(
         "history",
         "Lists the switchovers and failovers that this node has recorded, with the time without "
-        "writes and any possible data loss. Needs no cluster.",
-        {"history --last 5"});
+        "writes and any possible data loss. With a <number> it tells that incident: the failure, "
+        "fencing, refusals, orders, the promotion and the old writer's return. Needs no cluster.",
+        {"history --last 5", "history 12"});
     auto& history = only_reads(add(program_, "history", Verb::history, [this] {
         parsed_.last = parse_number<std::size_t>(value_);
-        return !has("--last") || parsed_.last.value_or(0) > 0;
+        return arguments_[0].empty() ? !has("--last") || parsed_.last.value_or(0) > 0
+                                     : !has("--last") && parse_number<std::uint64_t>(arguments_[0]);
     }));
     add_option(history, {"--last <n>", "list only the newest <n> moves"}, &value_);
     add_json(history);
+    add_argument(history, "number", [] { return command::Words(); });
 }
 
 void ControlDeclaration::add_promote_and_restart()
@@ -296,7 +314,7 @@ void ControlDeclaration::add_promote_and_restart()
     describe(
         "promote",
         "For a cluster without a writer: prints why the promotion of <host> is refused. Without "
-        "--accept-loss nothing is changed. For a switchover use move_role.",
+        "--accept-loss nothing is changed. See also switchover.",
         {"promote M2", "promote --accept-loss M2"});
     auto& promote = add(program_, "promote", Verb::promote, [this] {
         parsed_.verb = flag_ ? Verb::promote_accepting_loss : Verb::promote;

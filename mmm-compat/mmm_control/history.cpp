@@ -4,7 +4,9 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/text.h"
 #include "lib/config/history_file.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,6 +43,37 @@ Result<std::string> choose_resource(
                      : cat("no database \"", name, "\" has a history on this node")};
 }
 
+/// What this node has not collected yet, and the fencing that has failed, if the cluster answers.
+void add_latest_events(
+    ControlCluster& cluster,
+    const Limits& limits,
+    const std::string& resource,
+    std::vector<model::HistoryEntry>& entries)
+{
+    const auto deadline = Deadline::after(limits.read);
+    const auto status = cluster.read_status(deadline);
+    if (!status) {
+        return;
+    }
+    for (const auto& each : status->fencing) {
+        if (each.completed && (!each.success || each.is_by_hand)) {
+            entries.emplace_back(model::EventEntry{
+                *each.completed * 1000,
+                each.node,
+                each.success ? "an operator confirmed that it is off" : "its fencing failed"});
+        }
+    }
+    for (const auto& [host, lines] :
+         cluster.read_private_attribute(model::attribute_name("loss", resource), deadline)) {
+        for (const auto& entry : model::parse_history(join(split(lines, ";"), "\n"))) {
+            if (std::holds_alternative<model::EventEntry>(entry) &&
+                std::ranges::count(entries, entry) == 0) {
+                entries.push_back(entry);
+            }
+        }
+    }
+}
+
 } // namespace
 
 Reply history(
@@ -59,6 +92,27 @@ Reply history(
         return Reply{cat("ERROR: ", entries.error().message), 1};
     }
     const auto& command = *line.command;
+    if (!command.arguments.empty()) {
+        const auto& number = command.arguments.front();
+        add_latest_events(cluster, limits, *resource, *entries);
+        const auto incident =
+            model::incident_of(*entries, parse_number<std::uint64_t>(number).value_or(0));
+        if (incident.empty()) {
+            return Reply{
+                cat("ERROR: This node has recorded no move ",
+                    number,
+                    ". Next: mmm_control history"),
+                1};
+        }
+        return Reply{
+            command.json ? model::render_history_json(incident)
+                         : model::render_incident(incident, local_time_and_zone)};
+    }
+    std::erase_if(*entries, [](const model::HistoryEntry& entry) {
+        const auto* move = std::get_if<model::MoveEntry>(&entry);
+        return move != nullptr ? move->has_changed_nothing()
+                               : std::holds_alternative<model::EventEntry>(entry);
+    });
     if (command.last) {
         *entries = model::last_moves(std::move(*entries), *command.last);
     }

@@ -35,7 +35,8 @@ enum class MoveManner {
     dry_run, ///< nothing is changed, so the cluster may be busy
     asking,  ///< the servers may object
     now,     ///< they are not asked
-    forced   ///< MMM's --force: the same, to a host that is behind or broken
+    killing, ///< the same, even if the old server cannot be made read-only
+    forced   ///< MMM's --force: as `now`, to a host that is behind or broken
 };
 
 class Move {
@@ -236,7 +237,12 @@ private:
             }
             heed_withdrawn_score(host);
             auto decision = model::plan_move(
-                look_.cluster.status, look_.roles, role, host, manner_ == MoveManner::forced);
+                look_.cluster.status,
+                look_.roles,
+                role,
+                host,
+                manner_ == MoveManner::forced,
+                manner_ == MoveManner::killing);
             if (auto* sentence = std::get_if<std::string>(&decision)) {
                 const bool may_pass =
                     manner_ != MoveManner::forced &&
@@ -440,6 +446,7 @@ Reply move_role(const CommandLine& line, const CommandContext& context, const Li
     const auto& arguments = line.command->arguments;
     const auto manner = line.command->verb == Verb::move_role_by_force ? MoveManner::forced
                         : line.command->verb == Verb::move_role_now    ? MoveManner::now
+                        : line.command->verb == Verb::switchover_now   ? MoveManner::killing
                                                                        : MoveManner::asking;
     return Move(context, limits, line.cluster, manner).run(arguments.at(0), arguments.at(1));
 }

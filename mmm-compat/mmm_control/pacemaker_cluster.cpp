@@ -8,6 +8,7 @@
 #include "lib/base/surroundings.h"
 #include "lib/cluster/constraint_xml.h"
 #include "lib/cluster/read_cluster_view.h"
+#include "lib/config/history_file.h"
 #include "lib/tools/observe/observer.h"
 
 #include <netdb.h>
@@ -218,6 +219,12 @@ void PacemakerCluster::log(const std::string& line)
     ::openlog("mmm_control", LOG_PID, LOG_DAEMON);
     ::syslog(LOG_NOTICE, "%s", line.c_str());
     ::closelog();
+    // For post-mortems. Only root can, and mmm_mond tells the other hosts.
+    for (const auto& resource : config::resources_with_history()) {
+        static_cast<void>(config::HistoryFile(resource).append(
+            model::EventEntry{wall_clock_ms(), requester().node, line},
+            Deadline::after(std::chrono::seconds(1))));
+    }
 }
 
 std::string PacemakerCluster::resolve(const std::string& name)

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/surroundings.h"
+#include "lib/config/history_file.h"
 #include "lib/model/following/lost_by_writer.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
@@ -135,13 +136,17 @@ review_host(const copies::ThisHost& host, const Command& command, const Limits& 
     }
     model::StrandedReview review{host.name, writer};
     review.shows_passwords = command.shows_passwords;
-    const auto log = copies::read_own_binary_log(host.server);
+    auto log = copies::read_own_binary_log(host.server);
     RETURN_IF_ERROR(log);
+    if (host.roles.find_host(host.name)->state == model::HostState::online) {
+        log->files.clear(); // it has nothing but what the writer has, or is just getting
+    }
     auto read = read_stranded(*log, of_writer, review);
     RETURN_IF_ERROR(read);
     read = read_own_tables(settings, review);
     RETURN_IF_ERROR(read);
-    if (const auto received = own.unapplied().beyond(of_writer); !received.empty()) {
+    if (const auto received = own.unapplied().beyond(of_writer);
+        !received.empty() && !log->files.empty()) {
         review.gaps.push_back(
             cat("the relay log of ",
                 host.name,
@@ -187,6 +192,15 @@ Reply list_quarantine(const copies::ThisHost& host, const Command& command, cons
         .output =
             command.json ? model::stranded_json(*review) : as_text(*review, local_time_and_zone),
         .is_bad_news = !review->gaps.empty()};
+}
+
+bool has_rolled_back(const std::string& database, const std::string& host)
+{
+    return std::ranges::any_of(
+        config::HistoryFile(database).read().value_or({}), [&](const model::HistoryEntry& entry) {
+            const auto* loss = std::get_if<model::LossEntry>(&entry);
+            return loss != nullptr && loss->host == host && !loss->archive.empty();
+        });
 }
 
 /// Under the agent's lock, so that no comparison with a new writer comes in between.
@@ -258,7 +272,8 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
     }
     const auto host = copies::read_this_host(look->roles.database, Deadline::after(limits.read));
     if (const auto* named = look->roles.find_host(name);
-        host && host->name != name && named->state == model::HostState::online) {
+        host && host->name != name && named->state == model::HostState::online &&
+        !has_rolled_back(look->roles.database, name)) {
         return Reply{cat("ERROR: Host '", name, "' is not quarantined.")};
     }
     if (!host || host->name != name) {
@@ -276,7 +291,8 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
         return Reply{cat("ERROR: ", notes.error().message)};
     }
     const bool ends = line.command->verb == Verb::end_quarantine;
-    if (!notes->quarantine && !mysql::read_agent_state(database).role.quarantine) {
+    if (!notes->quarantine && !mysql::read_agent_state(database).role.quarantine &&
+        (ends || !has_rolled_back(database, name))) {
         return Reply{
             ends && line.command->json
                 ? Json::object({{"host", name}, {"quarantined", false}}).compact()

@@ -88,11 +88,6 @@ bool is_refusal(std::string_view reply)
     return reply.starts_with("ERROR:") || reply.starts_with("Error:");
 }
 
-std::string invalid_command_reply(std::string_view line)
-{
-    return cat("Invalid command '", line, "'\n\n", help_for_invalid(line));
-}
-
 std::string show_reply(const model::MmmView& view, const std::vector<std::string>& warnings)
 {
     std::string text;

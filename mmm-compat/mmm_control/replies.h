@@ -27,9 +27,6 @@ constexpr std::string_view pinged_reply = "OK: Pinged successfully!";
 /// True for MMM's "ERROR:" and its one "Error:".
 bool is_refusal(std::string_view reply);
 
-/// "Invalid command '<line>'", an empty line and help_for_invalid().
-std::string invalid_command_reply(std::string_view line);
-
 std::string show_reply(const model::MmmView& view, const std::vector<std::string>& warnings);
 
 /// checks: both may be "all". Refuses unknown checks, then unknown hosts.

@@ -156,11 +156,21 @@ private:
             return {};
         }
         host_ = model::next_to_restart(scene(), left_);
-        if (const auto asked = observe(); !asked) {
+        const auto asked = observe();
+        if (!asked) {
             return Error(asked.error()).during("could not query the servers");
         }
         if (phase() != RestartPhase::done) {
             return {};
+        }
+        // A restart may drop the relay log, which may be the only copy of the last commits.
+        if (const auto& facts = asked->candidate.facts;
+            scene().lacks_writer() && (is_of_all() || !facts || !facts->unapplied().empty())) {
+            return not_restarted(cat(
+                "there is no writer",
+                is_of_all() ? ""
+                            : ", and the host may have transactions that it has not applied yet",
+                ". Next: mmm_control why"));
         }
         for (const auto& name : left_) {
             host_ = name;
@@ -217,6 +227,9 @@ private:
     {
         const auto mark = model::standing_mark(scene(), host());
         const bool serves = !is_of_all() && host().state == model::HostState::online;
+        if (mark && mark->phase == RestartPhase::failed) { // the mending may need a new start
+            return !is_of_all() && host().running ? RestartPhase::done : RestartPhase::starting;
+        }
         return mark && !serves ? mark->phase : RestartPhase::done;
     }
 
@@ -355,13 +368,16 @@ private:
         done = done ? write("standby", "") : done;
         done = done ? wait([&] { return missing_comeback(known); }) : done;
         if (!done) {
+            if (cluster_.interrupted() == 0 && !host().standby) {
+                static_cast<void>(mark(RestartPhase::failed));
+            }
             return not_restarted(
                 cat("the host is not back in service: ",
                     done.error().message,
                     ". Next: mmm_control why ",
                     host_));
         }
-        tell("is ONLINE and has caught up");
+        tell(scene().lacks_writer() ? "runs again" : "is ONLINE and has caught up");
         done = mark(RestartPhase::done);
         RETURN_IF_ERROR(done);
         return refresh_between_steps();
@@ -392,7 +408,7 @@ private:
             next_measurement_ = Deadline::after(limits_.restart / measurements_in_a_wait);
             static_cast<void>(observe());
         }
-        if (comeback.state != online || host().promoted) {
+        if (comeback.state != online || host().promoted || scene().lacks_writer()) {
             return std::move(comeback.reason);
         }
         if (!host().source.empty()) {

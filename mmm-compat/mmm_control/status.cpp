@@ -28,8 +28,7 @@ ask_as_agent(const mysql::Settings& settings, model::HostFacts blank, Deadline d
 {
     const auto server = mysql::connect_host(settings, blank.name, deadline);
     if (!server) {
-        blank.error = server.error().message;
-        blank.denied = mysql::is_refusal_of_a_living_server(server.error().code);
+        mysql::note_error(blank, server.error());
         return blank;
     }
     auto seen = mysql::observe_local(settings, blank.name, **server);
@@ -135,7 +134,8 @@ observe_all(const Result<ClusterLook>& look, const CommandContext& context, cons
     seen.cluster = look->cluster;
     seen.roles = look->roles;
     seen.backups = config::read_backup_times(seen.roles.database, context.history_directory);
-    const auto settings = mysql::configured_settings(seen.roles.definition);
+    auto settings = mysql::configured_settings(seen.roles.definition);
+    settings.is_routine = true; // a monitoring system may call this every minute
     if (const auto accounts = mysql::read_accounts(settings); !accounts) {
         seen.not_asked = accounts.error().message;
         seen.way_to_ask = "run mmm_control status as root, on a host with a database";

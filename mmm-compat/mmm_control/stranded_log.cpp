@@ -165,7 +165,8 @@ Result<> read_stranded(
     model::StrandedReview& review)
 {
     StrandedFinder finder(of_writer, review.gaps);
-    auto own = finder.read_own_log(log);
+    auto own =
+        log.files.empty() ? std::vector<model::StrandedTransaction>() : finder.read_own_log(log);
     RETURN_IF_ERROR(own);
     auto kept = finder.read_copies();
     // Each list keeps the order of its log, in which times may go back.

@@ -29,7 +29,8 @@ std::string why_lines(const model::Finding& finding, std::size_t width)
                 "Next: ",
                 finding.next);
     }
-    return cat(model::wrap_text(text, width, indent), "\n");
+    return cat(
+        model::wrap_text(finding.root == finding.id ? text : "  " + text, width, indent), "\n");
 }
 
 } // namespace

@@ -353,12 +353,7 @@ private:
     /// The next monitor publishes it: this process must not wait for the cluster.
     void report_hold(const std::vector<model::Doubt>& doubts) const
     {
-        const auto& resource = settings_.resource;
-        if (mysql::read_agent_state(resource).alone.hold_doubts != model::encode_doubts(doubts)) {
-            mysql::update_agent_state(resource, [&](mysql::AgentState& state) {
-                mysql::want_doubts(resource, state.alone.hold_doubts, doubts, state);
-            });
-        }
+        mysql::keep_doubts(settings_.resource, "hold", doubts);
     }
 
     const ocf::Call& call_;

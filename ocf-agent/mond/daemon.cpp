@@ -8,10 +8,9 @@
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mond/address_watch.h"
-#include "ocf-agent/mond/client_view.h"
+#include "ocf-agent/mond/checks/check_table.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/daemon_call.h"
-#include "ocf-agent/mond/trying_client.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_helper.h"
@@ -116,8 +115,8 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
     , broker_(loop_, "mmm_broker", [](int) { become_broker(); })
     , monitor_helper_(
           loop_, "mmm-monitor", [this](int) { mysql::help_monitors(call_.environment.resource); })
-    , client_view_(loop_, "mmm-client-view", [this](int) { watch_as_client(call_, settings_); })
-    , client_tries_(loop_, "mmm-tries", [this](int) { try_as_clients(call_, settings_); })
+    , client_view_(loop_, "mmm-client-view", [this](int) { run_quick_checks(call_, settings_); })
+    , client_tries_(loop_, "mmm-tries", [this](int) { run_slow_checks(call_, settings_); })
     , addresses_(loop_, "mmm-addresses", [this](int) { watch_addresses(call_.environment.node); })
     , lock_check_(loop_)
     , ping_word_(loop_)

@@ -21,14 +21,6 @@ constexpr std::uint64_t least_free = 3;
 /// A demotion or wait_timeout may have ended it.
 constexpr std::chrono::seconds spare_renewal{30};
 
-Result<db::Connection> open_as_agent(const mysql::Settings& settings)
-{
-    const auto accounts = mysql::read_accounts(settings);
-    RETURN_IF_ERROR(accounts);
-    return db::Connection::open(
-        {settings.socket, {}, 0}, accounts->agent, Deadline::after(settings.login_timeout()));
-}
-
 } // namespace
 
 void SpareConnection::keep(
@@ -45,7 +37,7 @@ void SpareConnection::keep(
         spare_.reset();
     } else if (!spare_ || renewal_.passed()) {
         renewal_ = Deadline::after(spare_renewal);
-        if (auto made = open_as_agent(settings)) {
+        if (auto made = mysql::log_in(settings, "", Deadline::after(settings.login_timeout()))) {
             spare_ = std::move(*made);
         }
     }
@@ -77,7 +69,7 @@ Result<> SpareConnection::use(
     if (!next_login_.passed()) {
         return Error{Errc::access_denied, "the server has just refused the agent"};
     }
-    auto connection = open_as_agent(settings);
+    auto connection = mysql::log_in(settings, "", Deadline::after(settings.login_timeout()));
     if (!connection && mysql::keeps_agent_out(connection.error().code)) {
         next_login_ = Deadline::after(spare_renewal);
     }

@@ -6,9 +6,9 @@ mmm_agent(mysql
         server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
         server/server_log.cpp server/server_process.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
-        memory/first_commit.cpp memory/kept_attributes.cpp host/notes_watch.cpp memory/recorder.cpp
+        memory/first_commit.cpp memory/kept_attributes.cpp host/notes_watch.cpp memory/events.cpp memory/recorder.cpp
         host/defects.cpp host/disk_report.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp
-        host/data_doubts.cpp host/login_watch.cpp host/option_watch.cpp host/package_care.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
+        host/data_doubts.cpp checks/check_runner.cpp checks/monitor_checks.cpp host/package_care.cpp host/reach.cpp host/report.cpp host/report_check.cpp host/versions.cpp
         host/shown_certificate.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
         host/last_ddl.cpp host/started_tables.cpp

@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
@@ -13,6 +14,8 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/events.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/steps/closing.h"
@@ -77,6 +80,11 @@ Outcome end_instead(const ocf::Call& call, const Settings& settings, pid_t pid, 
 {
     log::error(cat("could not make the server read-only, killing it instead: ", why.message));
     auto ended = kill_server(settings, pid, call.deadline);
+    note_event(
+        settings.resource,
+        {0,
+         call.environment.node,
+         cat("killed its server, which could not be made read-only: ", why.message)});
     return ended ? Outcome::success()
                  : Outcome::failure(std::move(ended).error().during("could not demote"));
 }
@@ -112,6 +120,33 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
         call.deadline.within(tell_budget)));
 }
 
+/// Says nothing of a healthy writer that hands its role over.
+void note_cause(const ocf::Call& call, const Settings& settings)
+{
+    const auto& resource = settings.resource;
+    const auto& node = call.environment.node;
+    const auto state = read_agent_state(resource);
+    const auto reason = model::value_of(state.wanted, model::attribute_name("reason", resource));
+    if (const auto ended = lease_end(resource); !ended.empty()) {
+        note_event(
+            resource,
+            {lease_end_ms(resource), node, cat("made its server read-only: ", ended), true});
+    } else if (state.role.writer != node) {
+        return; // its promotion has opened nothing
+    } else if (const auto since = state.role.closed_since_ms; since != 0) {
+        note_event(
+            resource,
+            {wall_clock_ms() - uptime_ms() + since,
+             node,
+             "found that somebody had set its server read-only",
+             true});
+    } else if (!find_server(settings)) {
+        note_event(resource, {0, node, "found that its server had ended"});
+    } else if (!reason.empty()) {
+        note_event(resource, {0, node, cat("gives the writer role up: ", reason)});
+    }
+}
+
 Outcome close_or_end(const ocf::Call& call, const Settings& settings)
 {
     const auto pid = find_server(settings);
@@ -142,6 +177,7 @@ ocf::Outcome demote(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
     const auto& resource = call.environment.resource;
+    note_cause(call, settings);
     log::failure(change_role(resource, [&](model::Role& role) {
         role.begins_to_close(call.environment.node);
         // No notification comes when this host leaves as well.
@@ -159,9 +195,9 @@ ocf::Outcome demote(const ocf::Call& call)
     if (outcome.code == ocf::ExitCode::success) {
         log::failure(change_agent_state(resource, [&](AgentState& state) {
             state.role.is_closing = false;
-            state.alone.hold_doubts.clear();
-            state.alone.default_doubts.clear();
-            want_doubts(resource, state.writer_watch.doubts, {}, state);
+            for (const auto* name : {"hold", "default", "survey"}) {
+                want_doubts(resource, name, {}, state);
+            }
         }));
     }
     return outcome;

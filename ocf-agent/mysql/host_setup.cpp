@@ -70,14 +70,6 @@ model::PreflightSetup read_setup(const Settings& settings)
         .source = names_of_source(settings)};
 }
 
-/// The server as others see it who come to this host's own address.
-std::string why_unreachable(const ocf::Call& call, const Settings& settings)
-{
-    const auto server =
-        connect_host(settings, call.environment.node, call.deadline.within(peer_budget));
-    return server ? "" : server.error().message;
-}
-
 } // namespace
 
 Result<PreflightReport>
@@ -90,14 +82,19 @@ look_at_setup(const ocf::Call& call, const Settings& settings, const ForeseeSetu
     RETURN_IF_ERROR(facts);
     RETURN_IF_ERROR(read);
     const auto address = host_address(settings, call.environment.node);
+    // As others see the server, who come to this host's own address.
+    const auto outside =
+        connect_host(settings, call.environment.node, call.deadline.within(peer_budget));
+    const auto refusal = address && !outside ? outside.error() : Error();
     model::PreflightHost self{
         call.environment.node,
         address ? *address : "",
         settings.is_master(call.environment.node),
         std::move(*facts),
         std::move(*read),
-        address ? why_unreachable(call, settings) : "",
-        !settings.source.empty() || settings.masters.size() > 2};
+        refusal.message,
+        !settings.source.empty() || settings.masters.size() > 2,
+        refusal.number};
     auto peers = observe_for_preflight(
         settings, known_peers(call, settings), call.deadline.within(peer_budget));
     auto setup = read_setup(settings);
@@ -110,17 +107,17 @@ look_at_setup(const ocf::Call& call, const Settings& settings, const ForeseeSetu
     }
     for (const auto& fault : model::preflight_faults(self, peers, setup)) {
         (fault.is_warning ? report.warnings : report.faults)
-            .push_back(cat(fault.host, ": ", fault.text));
+            .push_back(cat(fault.host, ": ", fault.text()));
     }
     const auto& node = call.environment.node;
     if (const auto tables = find_tables_without_transactions(settings.datadir);
         tables && !tables->empty()) {
-        report.warnings.push_back(cat(node, ": ", model::engines_fault(*tables)));
+        report.warnings.push_back(cat(node, ": ", model::engines_fault(*tables).text()));
     }
     // Before the cluster is there, no Corosync tells.
     if (const auto lease =
             find_lease_fault(settings, call.deadline.within(tool_budget)).value_or({})) {
-        report.warnings.push_back(cat(node, ": ", *lease));
+        report.warnings.push_back(cat(node, ": ", lease->text()));
     }
     return report;
 }

@@ -44,7 +44,8 @@ Outcome with_wrong_values(const ocf::Call& call, Outcome outcome)
 
 ocf::Outcome monitor(const ocf::Call& call)
 {
-    const auto settings = settings_of(call.parameters);
+    auto settings = settings_of(call.parameters);
+    settings.is_routine = true;
     const bool probe = call.environment.is_probe(); // which changes nothing
     if (call.environment.expects_promoted()) {
         note_action(call.environment.resource);

@@ -9,6 +9,7 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/checks/monitor_checks.h"
 #include "ocf-agent/mysql/following/other_site.h"
 #include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/following/reconcile.h"
@@ -17,7 +18,6 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
-#include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -133,7 +133,7 @@ void tend_host(
     keep_notes(call, settings, server, facts);
     confirm_continue(call, settings, facts);
     finish_history(resource);
-    look_at_promise(call, settings, server, self);
+    run_monitor_checks(call, settings, server, self);
     keep_replication(call, settings, server, self);
     settle_power_loss(call, facts);
     report_notes(call, settings);
@@ -172,7 +172,9 @@ look_inside(const ocf::Call& call, const Settings& settings, db::Server& server,
     auto self = observe_local(settings, call.environment.node, server);
     if (!self.facts) {
         return unreadable(
-            call, settings, Error{self.denied ? Errc::query_failed : Errc::timeout, self.error});
+            call,
+            settings,
+            Error{self.denied ? Errc::query_failed : Errc::timeout, self.error, self.error_number});
     }
     if (self.facts->read_only == call.environment.expects_promoted()) {
         busy.cancel(); // load does not excuse the wrong role

@@ -10,6 +10,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/promotion.h"
@@ -241,6 +242,8 @@ Outcome promote_closed_server(const ocf::Call& call, const Settings& settings, d
     auto outcome = become_writer(call, settings, server);
     if (outcome.code != ocf::ExitCode::success) {
         log::failure(change_role(resource, &model::Role::is_closed));
+        note_event(
+            resource, {0, call.environment.node, outcome.reason.value_or("could not promote")});
         auto closed = close_if_open(
             call, settings, server, " is read-only again, because its promotion has failed");
         if (!closed) {

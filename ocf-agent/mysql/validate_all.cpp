@@ -4,7 +4,6 @@
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
 #include "lib/model/stored/stored_state.h"
-#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host_setup.h"
@@ -73,8 +72,6 @@ ocf::Outcome reload_agent(const ocf::Call& call)
         take_new_addresses(settings_of(call.parameters), call.environment.node);
     }
     if (outcome.code == ocf::ExitCode::success && ProcessLock::holder(mond_lock_path(resource))) {
-        // The next monitor checks whether the new parameters have ended a warning.
-        update_agent_state(resource, [](AgentState& state) { state.promise.host_at_ms = 0; });
         // An older version may have started the server.
         note_place_of_data(settings_of(call.parameters));
         if (auto ended = end_mond(resource, call.deadline); !ended) {

@@ -33,14 +33,14 @@ std::string said_by(const Order& order, const ServerThere& server)
         order.self,
         " is ",
         model::to_text(server.state),
-        server.reason.empty() ? "" : cat(": ", server.reason));
+        server.reason.text.empty() ? "" : cat(": ", server.reason.text));
 }
 
 /// Nothing but the order of an operator, or time, is missing. Who gives a flapping host new data
 /// wants it back.
 bool waits_for_itself(const ServerThere& server)
 {
-    const auto why = model::parse_reason(server.state, server.reason);
+    const auto why = server.reason.kind;
     return server.state == HostState::awaiting_recovery &&
            (why == model::HostReason::recovery || why == model::HostReason::other_master ||
             why == model::HostReason::flapping);

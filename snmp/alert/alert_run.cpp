@@ -15,7 +15,9 @@
 #include "lib/model/host/commit_wait.h"
 #include "lib/model/host/host_reason.h"
 #include "lib/model/host/promotion_score.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/prospects.h"
+#include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/monitoring/cluster_snapshot.h"
 
 #include <algorithm>
@@ -91,6 +93,18 @@ private:
         return handler == nullptr ? Notifications() : (this->*handler)();
     }
 
+    /// Nothing is remembered of such a host, so that a restart that fails is news.
+    [[nodiscard]] bool is_being_restarted(const std::string& resource) const
+    {
+        const auto configuration = cluster::read_cluster_configuration(
+            cluster::PacemakerTools(places_.tools), Deadline::after(look_budget));
+        const auto mark = model::parse_restart_mark(
+            configuration
+                ? configuration->permanent(call_.node, model::attribute_name("restart", resource))
+                : "");
+        return mark && mark->goes_well(::time(nullptr));
+    }
+
     [[nodiscard]] std::optional<model::ClusterStatus> status() const
     {
         auto seen = cluster::read_cluster_status(
@@ -121,6 +135,9 @@ private:
         const model::ReportAttributes names(subject_.resource);
         const auto called_at = ::time(nullptr);
         static_cast<void>(remember("heard-state", call_.value)); // for reason(), if crm_mon is slow
+        if (is_being_restarted(subject_.resource)) {
+            return {};
+        }
         const auto before = read_memory("state");
         std::optional<model::ClusterStatus> seen;
         const auto reported = [&](const std::string& name) {
@@ -153,8 +170,13 @@ private:
     [[nodiscard]] Notifications reason() const
     {
         const auto waiting = model::HostState::awaiting_recovery;
-        if (model::parse_reason(waiting, call_.value) != model::HostReason::quarantine ||
-
+        const auto code = cluster::PacemakerTools(places_.tools)
+                              .read_node_attribute(
+                                  model::attribute_name("why", subject_.resource),
+                                  call_.node,
+                                  Deadline::after(look_budget));
+        if (model::parse_reason(waiting, code.value_or(""), call_.value).kind !=
+                model::HostReason::quarantine ||
             read_memory("reason") == call_.value) {
             return {};
         }
@@ -173,7 +195,8 @@ private:
     [[nodiscard]] Notifications checks() const
     {
         const auto before = read_memory("checks");
-        if (!remember("checks", call_.value)) {
+        if (before == call_.value || is_being_restarted(subject_.resource) ||
+            !remember("checks", call_.value)) {
             return {};
         }
         const auto told = before ? std::optional(model::parse_checks(*before)) : std::nullopt;
@@ -209,7 +232,8 @@ private:
         }
         return {
             wait ? of(Notification::Kind::commits_waiting,
-                      model::reason_text(model::HostReason::stuck_commits, model::describe(*wait)))
+                      model::make_reason(model::HostReason::stuck_commits, model::describe(*wait))
+                          .text)
                  : of(Notification::Kind::commits_resumed)};
     }
 
@@ -283,6 +307,9 @@ private:
         }
         Notifications all;
         for (const auto& resource : databases()) {
+            if (is_being_restarted(resource)) {
+                continue;
+            }
             auto one = of(Notification::Kind::state_changed, "the host was lost");
             one.resource = resource;
             one.state = model::HostState::hard_offline;
@@ -301,10 +328,16 @@ private:
         auto one = of(Notification::Kind::writer_moved);
         const config::HistoryFile history(subject_.resource, places_.history_directory);
         std::optional<model::MoveEntry> move;
+        const auto is_new = [&] {
+            return ::time(nullptr) - move->time_ms / 1000 <= model::news_seconds;
+        };
         static_cast<void>(wait_for([&] {
             move = model::recent_move_to(history.read().value_or({}), call_.node, ::time(nullptr));
-            return move && !move->is_unfinished;
+            return move && !move->is_unfinished && (!move->has_changed_nothing() || is_new());
         }));
+        if (move && move->has_changed_nothing()) {
+            return is_new() ? Notifications() : Notifications{one};
+        }
         if (move) {
             one.from = move->from;
             one.move = move->kind;

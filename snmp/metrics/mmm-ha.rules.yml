@@ -94,6 +94,7 @@ groups:
         expr: >-
           max by (cluster, cluster_address, resource) (mmm_host_is_next_writer) == 0
           and on (cluster, cluster_address, resource) max by (cluster, cluster_address, resource) (mmm_cluster_has_writer) == 1
+          unless on (cluster, cluster_address, resource) mmm_maintenance == 1
         for: 5m
         labels:
           severity: warning
@@ -108,6 +109,7 @@ groups:
           max by (cluster, cluster_address, resource) (mmm_cluster_survives_writer_loss) == 0
           and on (cluster, cluster_address, resource) max by (cluster, cluster_address, resource) (mmm_cluster_has_writer) == 1
           and on (cluster, cluster_address, resource) (mmm_server_answers or mmm_cluster_writer_loss_forecast{outcome="stops"} == 1)
+          unless on (cluster, cluster_address, resource) mmm_maintenance == 1
         for: 5m
         labels:
           severity: warning
@@ -146,6 +148,7 @@ groups:
         expr: >-
           max by (cluster, cluster_address, resource, host) (mmm_host_state{state="ONLINE"}) == 0
           unless on (cluster, cluster_address, resource, host) mmm_host_keeps_delay
+          unless on (cluster, cluster_address, resource) mmm_maintenance == 1
         for: 2m
         labels:
           severity: warning

@@ -66,8 +66,8 @@ class NextSteps(ClusterTest):
         self.say(f"{code}: {command}")
         if command[0].isupper():
             self.wait_for("a free connection", lambda: self.gets_in_with(node, command))
-        else:
-            self.run_on(node, "sh", "-c", 'echo y | script -qec "$0" /dev/null', command, within=180)
+        else:  # MMM's commands tell of a refusal only if they are strict
+            self.run_on(node, "sh", "-c", 'echo y | MMM_STRICT=1 script -qec "$0" /dev/null', command, within=180)
 
     def ends(self, code):
         self.until(f"the end of {code}", lambda: code not in [each["code"] for each in self.status()["warnings"]], 90)

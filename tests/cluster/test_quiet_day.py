@@ -5,7 +5,7 @@ The tests of a load balancer, a watchdog and a second site do the same in their 
 import contextlib
 
 from faults.everyday.schema_changes import OSC
-from support.alarms import CALM, calm_down, checks_of, free_share, wait_until_ok
+from support.alarms import CALM, NO_ALARM, calm_down, checks_of, free_share, wait_until_ok
 from support.cluster import ClusterTest
 from support.crowd import crowd
 from support.log_holders import commit_computes, fill_a_log, paging
@@ -48,7 +48,8 @@ class QuietDay(ClusterTest):
     def quietly(self, work):
         with checks_of(self, self.nodes) as answers:
             yield
-        alarms = [f"{work}: {answer}" for answer in answers if not answer.startswith("MMM OK")]
+        alarms = [f"{work}: {answer}" for answer in answers if not answer.startswith(NO_ALARM)]
+        alarms += [f"{work}: {answer}" for answer in answers if answer.startswith("MMM OK") and "would stop" in answer]
         self.say("\n".join([f"{work}: {len(answers)} checks, {len(alarms)} alarms", *alarms]))
         self.alarms += alarms
 

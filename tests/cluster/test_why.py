@@ -24,7 +24,7 @@ class Why(ClusterTest):
     def assert_says(self, beginning, ending="", node=None):
         """A line of "why" that begins and ends so, as soon as there is one. Which one it was is returned."""
         def find():
-            return [line for line in self.why(node=node) if line.startswith(beginning) and line.endswith(ending)]
+            return [line for line in self.why(node=node) if line.lstrip().startswith(beginning) and line.endswith(ending)]
         return self.wait_for(f"why says {beginning!r} ... {ending!r}", find)[0]
 
     def next_step(self, line):
@@ -106,6 +106,22 @@ class Why(ClusterTest):
             self.assertEqual((last["who"], last["kind"]), ("root by mmm_control on slave1", "planned"))
             self.assertLess(last["interruption_ms"], patient(5000))
 
+    def test_a_switchover_tells_its_pause_and_a_crash_its_story(self):
+        writer, other = self.masters()
+        self.assertRegex(self.control("switchover"), rf"^OK: {other} is the writer. Writes paused for \d+ ms.$")
+        self.assertRegex(self.run_on(writer, "sh", "-c", "mmm_control switchover slave1; echo $?"), r"(?s)^ERROR.*\n1$")
+        self.wait("settled")
+        self.lab("mysqld", other, "kill")
+        self.wait(f"writer={writer}")
+        self.wait_until_whole()
+
+        def story():
+            number = json.loads(self.control("history", "--json", "--last", "1"))["moves"][0]["number"]
+            return self.control("history", str(number))
+        self.wait_for(story, lambda: re.search(
+            rf"(?s){other}: found that its server had ended.*{writer}: became the writer \(failover.*"
+            rf"{other}: replicates from {writer}", story()))
+
     def test_without_writer_or_quorum_it_says_why(self):
         writer, other = self.masters()
         self.assertIn(f"'{writer}' is the writer", self.control("promote", "--accept-loss", other))
@@ -124,6 +140,9 @@ class Why(ClusterTest):
         self.assertRegex(told, f"(?sm)^# The promotion of '{other}' was refused: .*\nOK: Host '{other}' has been promoted")
         self.wait(f"writer={other}")
         self.wait_for("the override in the history", lambda: "override: accepted by root on" in self.control("history"))
+        number = json.loads(self.control("history", "--json", "--last", "1"))["moves"][0]["number"]
+        self.assertRegex(self.control("history", str(number)),
+                         rf"(?s){other}: could not promote: .*root accepts on .*{other}: became the writer")
         lab("power", "slave1", "off")
         line = self.assert_says("cluster: this part of the cluster has no quorum (1 of 3 nodes are online; missing: ", node=other)
         self.assertRegex(line, rf"missing: ({writer}, slave1|slave1, {writer})\), so it starts and promotes nothing")

@@ -7,8 +7,6 @@ from faults.breakages import DATA
 from faults.scenario import BOTH, LOSSLESS, scenario
 from faults.stale_views import status_of
 
-LOGIN_LOCK = "/run/mmm-ha/mysql-mysql.login-lock"
-
 
 @scenario(servers=BOTH, longest=10)
 def a_damaged_relay_log_is_fetched_again(scene):
@@ -80,13 +78,13 @@ def an_account_is_changed_back_before_its_host_has_looked(scene):
     other = scene.other
     account = scene.sql(other, "SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.user "
                                "WHERE Repl_slave_priv = 'Y' AND Super_priv = 'N' AND User NOT LIKE '%agent%'")
-    scene.wait_for("a first look", lambda: scene.shell(other, "grep logins.statements /run/mmm-ha/*.state; true"), 60)
-    scene.shell(other, f"touch /run/held; flock {LOGIN_LOCK} sh -c 'while [ -e /run/held ]; do sleep .2; done' "
-                       ">/dev/null 2>&1 &")
+    scene.wait_for("a first look", lambda: 'value=""' not in scene.shell(
+        other, "attrd_updater --query --name mmm-accounts-mysql || echo 'value=\"\"'"), 60)
+    assert scene.signal(other, "STOP", "mmm-tries")
     scene.sql(other, f"SET sql_log_bin = 0; RENAME USER {account} TO away")
     scene.why_says("needs a new login to", other)
     scene.sql(other, f"SET sql_log_bin = 0; RENAME USER away TO {account}")
-    scene.shell(other, "rm /run/held")
+    scene.signal(other, "CONT", "mmm-tries")
     scene.why_is_silent_on("needs a new login to")
 
 

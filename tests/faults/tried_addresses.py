@@ -3,6 +3,7 @@
 """What only a try shows: new clients are refused, or the next writer would not serve them."""
 import contextlib
 import json
+import re
 import shlex
 import shutil
 import subprocess
@@ -42,32 +43,62 @@ def is_critical(scene, code, *words):
         each["level"] == "critical" for each in scene.findings(code, *words)), 60)
 
 
+def is_one_finding(scene, words, seconds):
+    """For so long, in which all checks have met the fault, it is one short finding that quotes the server once."""
+    def warnings():
+        text = scene.shell("slave1", "COLUMNS=80 mmm_control status; true").partition("Warnings:\n")[2]
+        return [each for each in re.split(r"(?m)^  (?=\S)", text) if each and "stood still" not in each]
+
+    def is_one():
+        found = warnings()
+        return len(found) == 1 and len(found[0].splitlines()) <= 8 and " ".join(found[0].split()).count(words) == 1
+    scene.wait_for(lambda: f"one finding with {words}: {warnings()}", is_one, 90)
+    scene.stays(seconds, f"one finding with {words}", lambda: is_one() or scene.note(str(warnings())))
+    scene.note(warnings()[0])
+
+
 @scenario(moves=1, servers=BOTH, longest=60)
 def the_writer_refuses_new_clients_in_many_ways(scene):
-    """Settings, the account and a trigger refuse new clients: status quotes the server, and move_role helps."""
+    """Settings, the account and triggers refuse new clients: status quotes the server once, and a switchover helps."""
     writer = scene.writer_
     read_only = "tx_read_only" if scene.is_mariadb else "transaction_read_only"
+    trigger = ("CREATE TRIGGER app.unheard_of BEFORE INSERT ON app.heartbeat FOR EACH ROW "
+               "SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = {}, MESSAGE_TEXT = '{}'")
     refusals = (
         ("SET GLOBAL init_connect = 'DO no_such_function()'", "SET GLOBAL init_connect = ''", "canary"),
-        ("ALTER USER canary ACCOUNT LOCK", "ALTER USER canary ACCOUNT UNLOCK", "locked"),
+        ("ALTER USER canary ACCOUNT LOCK", "ALTER USER canary ACCOUNT UNLOCK", "is locked"),
+        ("ALTER USER canary IDENTIFIED BY 'Other-4711'", "ALTER USER canary IDENTIFIED BY 'Canary-4711'", "denied"),
         ("ALTER USER canary WITH MAX_UPDATES_PER_HOUR 1",
          "ALTER USER canary WITH MAX_UPDATES_PER_HOUR 0", "max_updates"),
-        ("CREATE TRIGGER app.unheard_of BEFORE INSERT ON app.heartbeat FOR EACH ROW "
-         "SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = 31337, MESSAGE_TEXT = 'words that nobody has seen'",
-         "DROP TRIGGER app.unheard_of", "words that nobody has seen"))
+        ("REVOKE INSERT ON app.heartbeat FROM canary", "GRANT INSERT ON app.heartbeat TO canary", "command denied"),
+        ("RENAME TABLE app.heartbeat TO app.gone", "RENAME TABLE app.gone TO app.heartbeat", "doesn't exist"),
+        (trigger.format(31337, "words that nobody has seen"), "DROP TRIGGER app.unheard_of", "nobody has seen"),
+        (trigger.format(9, "Access denied by the firewall"), "DROP TRIGGER app.unheard_of", "firewall"))
     with an_account_like_the_applications(scene):
         for refuse, allow, words in refusals:
             scene.sql(writer, refuse)
             is_critical(scene, "writes_failing", words)
+            is_one_finding(scene, words, 3)
             scene.sql(writer, allow)
-            scene.finds_no_more("writes_failing")
+            scene.finds_no_more("writes_failing", 120)  # a wrong password is tried more and more rarely
     scene.sql(writer, f"SET GLOBAL {read_only} = ON")
-    is_critical(scene, "writes_failing", "READ ONLY", f"mmm_control move_role writer {scene.other}")
-    scene.stays(10, "the writer stays without an order", lambda: scene.writer() == writer)
+    is_critical(scene, "writes_failing", "READ ONLY", f"mmm_control switchover {scene.other}")
+    is_one_finding(scene, "READ ONLY", 10)
+    assert scene.writer() == writer, "the writer stays without an order"
     scene.move_to(scene.other)
     scene.finds_no_more("writes_failing")
     scene.writes_go_on()
     scene.sql(writer, f"SET GLOBAL {read_only} = OFF")
+
+
+@scenario(servers=BOTH, longest=10)
+def the_writer_refuses_the_clusters_accounts(scene):
+    """The agent's account, and then that of replication, is locked on the writer: many checks fail, with one finding."""
+    for user in ("mmm_agent", "mmm_replication"):
+        scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER {accounts_of(user)} ACCOUNT LOCK")
+        is_one_finding(scene, "is locked", 45)
+        scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER {accounts_of(user)} ACCOUNT UNLOCK")
+        scene.why_is_silent_on("is locked")
 
 
 @scenario(servers=BOTH, longest=90)
@@ -93,7 +124,7 @@ def the_tried_statement_waits_for_a_replica(scene):
     scene.sql(scene.writer_, f"SET GLOBAL max_connections = {usual}")
 
 
-@scenario(moves=1, servers=BOTH, longest=40)
+@scenario(moves=1, servers=BOTH, longest=150)
 def the_writer_can_start_no_thread(scene):
     """The writer's server lets nobody in, not even the agent: status quotes it, and its advice brings a failover."""
     writer = scene.writer_
@@ -101,12 +132,11 @@ def the_writer_can_start_no_thread(scene):
               else "SET GLOBAL thread_cache_size = 0")
     scene.shell(writer, "setpriv --reuid=mysql --regid=mysql --clear-groups "
                         "prlimit --nproc=1: --pid $(pidof mariadbd mysqld)")
-    is_critical(scene, "writes_failing", "thread", f"pcs node standby {writer}")
-    scene.run_on("slave1", "pcs", "node", "standby", writer)
+    is_critical(scene, "writes_failing", "thread", f"mmm_control switchover --now {scene.other}")
+    is_one_finding(scene, "1135", 20)
+    scene.note(scene.control("switchover", "--now", scene.other))
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
-    scene.wait(f"mysqld={writer}:down")
-    scene.run_on("slave1", "pcs", "node", "unstandby", writer)
     scene.wait_back(writer)
 
 

@@ -72,6 +72,7 @@ ROOMS = {
         "server": set(),
         "memory": {"server"},
         "host": {"memory", "server"},
+        "checks": {"host", "memory", "server"},
         "recovery": {"host", "memory", "server"},
         "steps": {"host", "memory", "server"},
         "following": {"host", "memory", "server", "steps"},

@@ -36,7 +36,7 @@ mmm_simulated(simulated_forecast lib/tools/model
 
 mmm_simulated(simulated_node lib/node
     agent_state.cpp agent_state_changes.cpp binlog_archive.cpp catch_up_watch.cpp host_address.cpp host_memory.cpp log_reader.cpp note_store.cpp
-    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp epoch_store.cpp replica_stop.cpp)
+    observe.cpp parameter_table.cpp parameters.cpp settings.cpp site_store.cpp term_store.cpp look_file.cpp epoch_store.cpp replica_stop.cpp login_keeper.cpp)
 target_compile_definitions(simulated_node PRIVATE MMM_DEFAULT_MYSQLD="/usr/sbin/mysqld")
 # The simulation has quicker ones of some functions, which call these (files.cpp, configuration.cpp).
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPERTIES

@@ -56,8 +56,8 @@ mmm::model::ClusterView view_without_instances(const ToldValues& told)
         node.name = host->name;
         node.online = world().pacemaker.is_member(*host);
         node.attributes[world().attribute("address")] = host->address;
-        for (const auto what :
-             std::to_array<mmm::model::Stored>({"state", "reason", "unproven", "bystander"})) {
+        for (const auto what : std::to_array<mmm::model::Stored>(
+                 {"state", "reason", "why", "unproven", "bystander"})) {
             node.attributes[world().attribute(what)] = told.of(what, node.name);
         }
         for (const auto& [name, values] : told.permanent) {
@@ -77,6 +77,7 @@ ToldValues ToldValues::now()
     for (const auto what : std::to_array<Stored>(
              {"state",
               "reason",
+              "why",
               "unproven",
               "bystander",
               "notes",

@@ -204,8 +204,10 @@ bool can_go_alone()
 HostReason told_reason(const Host& host)
 {
     return mmm::model::parse_reason(
-        mmm::model::parse_host_state(told(host, world().attribute("state"))),
-        told(host, world().attribute("reason")));
+               mmm::model::parse_host_state(told(host, world().attribute("state"))),
+               told(host, world().attribute("why")),
+               told(host, world().attribute("reason")))
+        .kind;
 }
 
 /// It followed a host on which an administrator wrote, until another one became the writer.

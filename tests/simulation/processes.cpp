@@ -9,11 +9,13 @@
 #include "lib/net/refused_attempts.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "ocf-agent/mysql/checks/monitor_checks.h"
 #include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/started_tables.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/hung_server.h"
@@ -230,9 +232,14 @@ HangWatch::HangWatch(
 {
 }
 
-// promise_watch.h: all simulated servers are set up as they should be.
+// events.h: no decision rests on them.
+void note_event(const std::string& /*resource*/, model::EventEntry /*event*/)
+{
+}
 
-void look_at_promise(
+// monitor_checks.h: all simulated servers are set up as they should be.
+
+void run_monitor_checks(
     const ocf::Call& /*call*/,
     const Settings& /*settings*/,
     db::Server& /*server*/,
@@ -332,7 +339,7 @@ Result<std::vector<std::string>> find_tables_without_transactions(const std::str
     return {};
 }
 
-Result<std::optional<std::string>>
+Result<std::optional<model::Fault>>
 find_lease_fault(const Settings& /*settings*/, Deadline /*deadline*/)
 {
     return {};

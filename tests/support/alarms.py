@@ -10,6 +10,7 @@ from support.waiting import wait_until
 
 CALM = ("--param", "lease=21", "--param", "flap_count=1000")
 LOOKS = 20
+NO_ALARM = ("MMM OK", "MMM MAINTENANCE")
 
 
 def calm_down(cluster, nodes):
@@ -82,7 +83,7 @@ def tells_only_of_stalls(answer, findings):
 def alarms_on(cluster, node):
     """Without the warning that calm_down() prevents, for clusters that keep the timing of their set-up."""
     answer = check(cluster, node)
-    if answer.startswith("MMM OK"):
+    if answer.startswith(NO_ALARM):
         return []
     status = json.loads(cluster.run_on(node, "sh", "-c", "mmm_control status --json; true"))
     return [] if tells_only_of_stalls(answer, status["warnings"]) else [answer]

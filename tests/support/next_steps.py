@@ -61,7 +61,9 @@ STEPS = (
     Step("host_not_online", "pcs resource update shop flap_count=1 --wait; kill -KILL $server",
          "mmm_control set_online", tidy="pcs resource update shop flap_count=1000"),
     Step("restart_pending", r"printf '[mysqld]\nback_log = 77\n' >>/etc/mysql/my.cnf", "mmm_control"),
-    Step("restart_unfinished", "mmm_control restart --pause $other", "mmm_control"),
+    # A pause that has lasted for too long.
+    Step("restart_unfinished", "mmm_control restart --pause $other; "
+         "pcs node attribute $other mmm-restart-shop=stopping-$(($(date +%s) - 4000))", "mmm_control"),
     Step("second_writer", "mmm_control set_passive; pcs node maintenance $slave --wait; "
          "mysql -e 'SET GLOBAL read_only = 0'", "SET",
          tidy="pcs node unmaintenance $slave; mmm_control set_active"),

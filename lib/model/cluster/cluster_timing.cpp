@@ -43,15 +43,15 @@ std::optional<Doubt> doubt_of_stalls(
     const auto advised =
         std::min(std::chrono::ceil<std::chrono::seconds>(2 * longest), longest_silence);
     return Doubt{
-        .text = cat(
-            "the host stood still for ",
+        Trouble::stall,
+        cat("the host stood still for ",
             longest.count(),
             " ms within the last day, and is fenced after about ",
             limit.count(),
-            " ms; remove the cause (snapshots, live migration, swapping), or set \"max_silence ",
+            " ms"),
+        cat("remove the cause (snapshots, live migration, swapping), or set \"max_silence ",
             advised.count(),
-            "\" in cluster.conf and run mmm_config apply"),
-        .trouble = Trouble::stall};
+            "\" in cluster.conf and run mmm_config apply")};
 }
 
 } // namespace mmm::model

@@ -71,6 +71,7 @@ private:
         }
         host.mode = contains(masters_, node.name) ? HostMode::master : HostMode::slave;
         host.reason = printable(value_of(node.attributes, attributes_.reason));
+        host.reason_code = reported("why");
         host.maintenance = node.maintenance;
         host.standby = node.standby;
         host.order = parse_admin_order(permanent("admin"));
@@ -91,10 +92,9 @@ private:
             host.expiries = parse_expiries(reported("expires"));
             host.bystander = decode_field(reported("bystander"));
             host.filter = decode_field(reported("filter"));
+            host.last_refusal = decode_field(reported("refusal"));
         }
-        if (host.running && host.promotion_score == score::never) {
-            host.refusal = decode_field(reported("refusal"));
-        }
+        host.refusal = host.promotion_score == score::never ? host.last_refusal : "";
         host.promoted = host.promoted || is_forgotten_writer(host);
         // Such a promotion succeeds for Pacemaker, which demotes the host next.
         host.promoted = host.promoted && host.refusal.empty();

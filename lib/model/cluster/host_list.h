@@ -74,8 +74,21 @@ struct Host {
     std::optional<UncheckedTables> crash = std::nullopt;
     std::optional<UncheckedTables> ring_write = std::nullopt;
 
+    std::string reason_code = {}; ///< Reason::code(); empty from version 0.6.0
+    /// Why its last promotion was refused, until there is a writer. Pacemaker may be trying again.
+    std::string last_refusal = {};
+
+    /// The same answer at each look, also while Pacemaker tries the promotion again.
+    [[nodiscard]] std::string standing_refusal(std::string_view writer) const
+    {
+        return refusal.empty() && writer.empty() ? last_refusal : refusal;
+    }
+
     /// The category of `reason`.
-    [[nodiscard]] HostReason why() const { return parse_reason(state, reason); }
+    [[nodiscard]] HostReason why() const { return parse_reason(state, reason_code, reason).kind; }
+
+    /// The number of the error with which its server keeps the agent out; else 0.
+    [[nodiscard]] unsigned error() const { return parse_reason(state, reason_code, reason).error; }
 
     [[nodiscard]] bool is_known_to_differ() const
     {

@@ -189,6 +189,23 @@ std::string print(const RebuildEntry& rebuild)
     return std::move(line.fields(rebuild.unknown)).take();
 }
 
+std::string print(const EventEntry& event)
+{
+    LinePrinter line("event");
+    line.field("time", cat(event.time_ms)).field("host", event.host).field("text", event.text);
+    return std::move(line.field("stops", event.stops_writes ? "1" : "")).take();
+}
+
+Result<HistoryEntry> parse_event(LineReader line)
+{
+    const auto time = line.take_number<std::int64_t>("time");
+    if (!time) {
+        return unreadable("event", "time");
+    }
+    return HistoryEntry{
+        EventEntry{*time, line.take("host"), line.take("text"), line.take("stops") == "1"}};
+}
+
 Result<HistoryEntry> parse_rebuild(LineReader line)
 {
     const auto time = line.take_number<std::int64_t>("time");
@@ -290,7 +307,7 @@ bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)
         move != nullptr && other != nullptr) {
         return is_same_move(*move, *other);
     }
-    if (std::holds_alternative<RebuildEntry>(a)) {
+    if (std::holds_alternative<RebuildEntry>(a) || std::holds_alternative<EventEntry>(a)) {
         return a == b;
     }
     const auto *loss = std::get_if<LossEntry>(&a), *other = std::get_if<LossEntry>(&b);
@@ -406,6 +423,9 @@ Result<HistoryEntry> parse_entry(std::string_view line)
     if (reader.kind() == "rebuild") {
         return parse_rebuild(std::move(reader));
     }
+    if (reader.kind() == "event") {
+        return parse_event(std::move(reader));
+    }
     if (reader.kind() == "loss") {
         return parse_loss(std::move(reader));
     }
@@ -416,6 +436,7 @@ Result<HistoryEntry> parse_entry(std::string_view line)
 
 std::string add_to_history(std::string_view text, const HistoryEntry& entry, std::size_t limit)
 {
+    const auto is_event = [](const std::string& line) { return line.starts_with("event "); };
     auto lines = whole_lines(text);
     auto place = lines.end(); // two processes can add their moves in either order
     auto same = lines.begin();
@@ -425,7 +446,7 @@ std::string add_to_history(std::string_view text, const HistoryEntry& entry, std
             break;
         }
         if (other && place == lines.end() &&
-            is_earlier_move(entry, *other, same == lines.begin())) {
+            is_earlier_move(entry, *other, std::all_of(lines.begin(), same, is_event))) {
             place = same;
         }
     }
@@ -435,6 +456,10 @@ std::string add_to_history(std::string_view text, const HistoryEntry& entry, std
         *same = print_entry(entry);
     }
     attach_losses(lines);
+    // Events must not push the moves out.
+    if (std::cmp_greater(std::ranges::count_if(lines, is_event), limit / 2)) {
+        lines.erase(std::ranges::find_if(lines, is_event));
+    }
     if (lines.size() > limit) {
         lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(limit));
     }

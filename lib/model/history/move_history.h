@@ -59,6 +59,13 @@ struct MoveEntry {
     std::optional<Outage> outage = {};
     UnknownFields unknown;
 
+    /// True if Pacemaker has promoted the writer once more, while writes went on.
+    [[nodiscard]] bool has_changed_nothing() const
+    {
+        return from == to && kind == MoveKind::planned && interruption_ms == 0 &&
+               possible_loss.empty() && overrides.empty();
+    }
+
     bool operator==(const MoveEntry&) const = default;
 };
 
@@ -93,7 +100,17 @@ struct RebuildEntry {
     bool operator==(const RebuildEntry&) const = default;
 };
 
-using HistoryEntry = std::variant<MoveEntry, LossEntry, RebuildEntry>;
+/// Anything else that a post-mortem needs: a failure, a refusal, an operator's order, a return.
+struct EventEntry {
+    std::int64_t time_ms = 0; ///< since the epoch
+    std::string host;         ///< that has seen it
+    std::string text;
+    bool stops_writes = false;
+
+    bool operator==(const EventEntry&) const = default;
+};
+
+using HistoryEntry = std::variant<MoveEntry, LossEntry, RebuildEntry, EventEntry>;
 
 /// The entry as one line without a line break: "move number=3 time=... who=root%20by...". Blanks,
 /// control characters, '%' and '=' in values are percent-encoded.
@@ -137,9 +154,25 @@ std::vector<HistoryEntry> parse_history(std::string_view text);
 std::string render_history(
     const std::vector<HistoryEntry>& entries, std::string (*local_time)(std::int64_t seconds));
 
-/// The same for programs: one object with the lists "moves" and "losses", and "rebuilds" if there
-/// were any; times in milliseconds since the epoch, null for unknown.
+/// The same for programs: one object with the lists "moves" and "losses", and "rebuilds" and
+/// "events" if there were any; times in milliseconds since the epoch, null for unknown.
 std::string render_history_json(const std::vector<HistoryEntry>& entries);
+
+/// The move with this number and all that belongs to it, in the order of time. The number after the
+/// last one gives what has happened since.
+std::vector<HistoryEntry>
+incident_of(const std::vector<HistoryEntry>& entries, std::uint64_t number);
+
+/// The result of incident_of() for people, a line for each moment.
+std::string render_incident(
+    const std::vector<HistoryEntry>& entries, std::string (*local_time)(std::int64_t seconds));
+
+/// 0 without a move.
+std::int64_t time_of_last_move(const std::vector<HistoryEntry>& entries);
+
+/// When the writes on `writer` first stopped after the last move, if an event tells.
+std::optional<std::int64_t>
+end_of_writes(const std::vector<HistoryEntry>& entries, const std::string& writer);
 
 /// The last `count` moves, and the losses that were found since the first of them.
 std::vector<HistoryEntry> last_moves(std::vector<HistoryEntry> entries, std::size_t count);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The history for people and for programs.
 #include "lib/base/cat.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 #include "lib/model/history/move_history.h"
 
@@ -72,6 +73,11 @@ std::string describe(const RebuildEntry& rebuild, std::string (*local_time)(std:
         rebuild.kept.empty() ? "" : cat("; its old data stays in ", rebuild.kept));
 }
 
+std::string describe(const EventEntry& event, std::string (*local_time)(std::int64_t))
+{
+    return cat(local_time(event.time_ms / 1000), "  ", event.host, ": ", printable(event.text));
+}
+
 /// The table's columns, as wide as their widest cell; the last one is not padded.
 std::string layout(const Row& row, const std::array<std::size_t, 6>& widths, std::string_view who)
 {
@@ -115,6 +121,26 @@ std::string details(const MoveEntry& move)
     if (!move.settled.empty()) {
         text += cat(indent, move.settled, "\n");
     }
+    return text;
+}
+
+std::string describe(const MoveEntry& move, std::string (*local_time)(std::int64_t))
+{
+    auto text =
+        cat(local_time(move.time_ms / 1000),
+            "  ",
+            move.to,
+            ": became the writer (",
+            to_text(move.kind),
+            move.who.empty() ? "" : ", by ",
+            move.who,
+            "); interruption ",
+            duration(move.interruption_ms),
+            ", loss ",
+            loss_of(move),
+            "\n",
+            details(move));
+    text.pop_back();
     return text;
 }
 
@@ -167,6 +193,12 @@ std::string object(const RebuildEntry& rebuild)
         .spaced();
 }
 
+std::string object(const EventEntry& event)
+{
+    return Json::object({{"time_ms", event.time_ms}, {"host", event.host}, {"text", event.text}})
+        .spaced();
+}
+
 template<typename Entry>
 std::string objects(const std::vector<HistoryEntry>& entries)
 {
@@ -206,7 +238,7 @@ std::string render_history(
             above = move->number;
         } else if (const auto* rebuild = std::get_if<RebuildEntry>(&entry)) {
             text += cat(indent, describe(*rebuild, local_time), "\n");
-        } else {
+        } else if (std::holds_alternative<LossEntry>(entry)) {
             const auto& loss = std::get<LossEntry>(entry);
             // A host that was away for several moves hears only of the last one.
             const auto cause =
@@ -219,15 +251,28 @@ std::string render_history(
     return text;
 }
 
+std::string render_incident(
+    const std::vector<HistoryEntry>& entries, std::string (*local_time)(std::int64_t seconds))
+{
+    std::string text;
+    for (const auto& entry : entries) {
+        text +=
+            std::visit([&](const auto& each) { return describe(each, local_time); }, entry) + "\n";
+    }
+    return text;
+}
+
 std::string render_history_json(const std::vector<HistoryEntry>& entries)
 {
     const auto rebuilds = objects<RebuildEntry>(entries);
+    const auto events = objects<EventEntry>(entries);
     return cat(
         "{\n  \"moves\": ",
         objects<MoveEntry>(entries),
         ",\n  \"losses\": ",
         objects<LossEntry>(entries),
         rebuilds == "[]" ? "" : cat(",\n  \"rebuilds\": ", rebuilds),
+        events == "[]" ? "" : cat(",\n  \"events\": ", events),
         "\n}");
 }
 

@@ -14,6 +14,8 @@ namespace {
 
 /// Twelve seconds, at one look in three seconds.
 constexpr std::size_t kept_advances = 5;
+/// The backlog may have begun one look before it was seen.
+constexpr std::int64_t first_guess_seconds = 3;
 /// MariaDB's numbers jump by up to a billion after a crash (lib/model/gtid/number_gap.h).
 constexpr std::uint64_t most_counted = 200000000;
 
@@ -73,6 +75,7 @@ BacklogWatch::look(const WritersPosition& writer, const ServerFacts& replica, st
     if (lag == 0 || writer.is_applied_by(replica)) {
         advances_.clear();
         falls_behind_ = false;
+        behind_since_ms_.reset();
         return has_lag ? std::optional(BacklogReport()) : std::nullopt;
     }
     const auto lacking = writer.executed.count_beyond(now.executed);
@@ -87,7 +90,13 @@ BacklogWatch::look(const WritersPosition& writer, const ServerFacts& replica, st
         }
     }
     const auto counted = can_count ? seconds_for(lacking) : std::nullopt;
-    BacklogReport report{counted.value_or(lag), has_advanced && counted.has_value()};
+    // The lag is the age of a transaction, which after a copy or a long stop says nothing of the
+    // work.
+    behind_since_ms_ = behind_since_ms_.value_or(now_ms);
+    const auto guess =
+        replica.uses_gtid ? std::min(lag, (now_ms - *behind_since_ms_) / 1000 + first_guess_seconds)
+                          : lag;
+    BacklogReport report{counted.value_or(guess), has_advanced && counted.has_value()};
     if (has_advanced) {
         advances_.back().seconds = report.seconds;
     }

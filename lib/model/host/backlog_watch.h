@@ -55,6 +55,7 @@ private:
 
     std::optional<WritersPosition> applied_;
     std::deque<Advance> advances_;
+    std::optional<std::int64_t> behind_since_ms_;
     bool falls_behind_ = false;
 };
 

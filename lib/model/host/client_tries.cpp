@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
-#include "lib/model/host/failed_logins.h"
 
 #include <algorithm>
 
@@ -17,39 +16,32 @@ using TryKind = JudgedTry::Kind;
 constexpr std::int64_t failure_lasts_after_ms = 8000;
 /// Two machines with one address take turns in their neighbours' caches.
 constexpr std::int64_t other_server_stays_ms = 20000;
+/// Servers also count the logins that time out.
+constexpr int quick_tries = 20;
+constexpr std::int64_t pause_after_quick_tries_ms = 10000;
 constexpr std::int64_t pause_while_never_served_ms = 60000;
 
 JudgedTry with_error(TryKind kind, const ClientTry& tried)
 {
     constexpr std::size_t longest_error = 300;
-    return {kind, tried.error_number, printable(whole_characters(tried.error, longest_error))};
-}
-
-std::int64_t pause_after(const JudgedTry& failure, int failures)
-{
-    constexpr std::int64_t first_pause_ms = 5000;
-    constexpr int most_doublings = 7; // to about ten minutes
-    constexpr int quick_tries = 20;
-    if (failure_of_login(failure.error_number, nullptr) == LoginFailure::counted) {
-        return first_pause_ms << std::min(failures - 1, most_doublings);
-    }
-    return failures > quick_tries ? 2 * first_pause_ms : 0;
+    return {
+        kind,
+        tried.error->number,
+        printable(whole_characters(tried.error->message, longest_error))};
 }
 
 } // namespace
 
 JudgedTry judge_try_at_writer(const ClientTry& tried)
 {
-    switch (tried.end) {
-    case ClientTry::End::served:
+    if (!tried.error || tried.is_own_fault) {
         return {TryKind::served};
-    case ClientTry::End::no_connection: // unreached_server.h
-    case ClientTry::End::denied:        // failed_logins.h
-        return {TryKind::undecided};
-    case ClientTry::End::failed:
-        break;
     }
-    return with_error(TryKind::refused, tried);
+    // These have checks of their own: unreached_server.h and failed_logins.h.
+    const auto code = tried.error->code;
+    return code == Errc::unreachable || code == Errc::access_denied || code == Errc::refused
+               ? JudgedTry{TryKind::undecided}
+               : with_error(TryKind::refused, tried);
 }
 
 JudgedTry judge_try(const ClientTry& tried, const std::string& server_id)
@@ -60,8 +52,7 @@ JudgedTry judge_try(const ClientTry& tried, const std::string& server_id)
             0,
             cat(printable(tried.server_name), " (server_id ", printable(tried.server_id), ")")};
     }
-    return tried.end == ClientTry::End::served ? JudgedTry{TryKind::served}
-                                               : with_error(TryKind::failed, tried);
+    return tried.error ? with_error(TryKind::failed, tried) : JudgedTry{TryKind::served};
 }
 
 void TryHistory::add(const JudgedTry& tried, std::int64_t now_ms, bool has_worked)
@@ -81,7 +72,7 @@ void TryHistory::add(const JudgedTry& tried, std::int64_t now_ms, bool has_worke
         failure_ = tried;
     }
     last_failure_ms_ = now_ms;
-    next_ms_ = now_ms + pause_after(tried, ++failures_);
+    next_ms_ = now_ms + (++failures_ > quick_tries ? pause_after_quick_tries_ms : 0);
     if (!has_worked && tried.kind == TryKind::failed && lasting_failure()) {
         next_ms_ = std::max(next_ms_, now_ms + pause_while_never_served_ms);
     }
@@ -95,8 +86,8 @@ std::optional<JudgedTry> TryHistory::lasting_failure() const
 Doubt doubt_of_try(
     TryTarget target, const JudgedTry& failure, const std::string& about, bool has_worked)
 {
-    const auto doubt = [&](Trouble trouble, std::string text) {
-        return Doubt{.text = std::move(text), .trouble = trouble, .about = about};
+    const auto doubt = [&](Trouble trouble, std::string cause) {
+        return Doubt{trouble, std::move(cause), {}, about, failure.error_number};
     };
     if (failure.kind == TryKind::other_server) {
         return doubt(
@@ -104,22 +95,23 @@ Doubt doubt_of_try(
     }
     if (target == TryTarget::candidate) {
         return {
-            .text =
-                cat("the account of /etc/mmm-ha/client.cnf works on the writer, but not here (",
-                    failure.words,
-                    "); give this server the writer's accounts and settings"),
-            .trouble = Trouble::unfit};
+            Trouble::unfit,
+            cat("the account of /etc/mmm-ha/client.cnf works on the writer, but not here (",
+                failure.words,
+                ")"),
+            "give this server the writer's accounts and settings",
+            {},
+            failure.error_number};
     }
     if (failure.kind == TryKind::refused || (target == TryTarget::application && has_worked)) {
         return doubt(Trouble::refused, failure.words);
     }
     if (target == TryTarget::application) {
-        return {
-            cat("not checked: whether the application can write, since the try with "
-                "/etc/mmm-ha/client.cnf "
-                "has never worked (",
-                failure.words,
-                "); correct that file, or its account")};
+        return unchecked(
+            "whether the application can write, since the try with /etc/mmm-ha/client.cnf has "
+            "never worked",
+            {Errc::query_failed, failure.words},
+            "correct that file, or its account");
     }
     if (!has_worked) {
         return doubt(

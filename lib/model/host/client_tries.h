@@ -15,16 +15,9 @@ namespace mmm::model {
 
 /// One new connection, and a statement on it.
 struct ClientTry {
-    enum class End : std::uint8_t {
-        served,
-        no_connection, ///< nothing listens there, or the network does not lead there
-        denied,        ///< for this account or this host; others may get in
-        failed         ///< in any other way, a time-out too
-    };
-
-    End end = End::served;
-    unsigned error_number = 0;
-    std::string error = {};
+    std::optional<Error> error = std::nullopt; ///< nothing if the client was served
+    /// The server has served, but the statement cannot work there, whoever sends it.
+    bool is_own_fault = false;
     /// Who has answered; empty if the login has failed.
     std::string server_id = {};
     std::string server_name = {};
@@ -63,8 +56,6 @@ public:
 
     [[nodiscard]] bool is_failing() const { return failure_.has_value(); }
 
-    /// Servers count wrong and abandoned logins, and then lock the account or block the host. So
-    /// the tries become rarer.
     [[nodiscard]] bool is_due(std::int64_t now_ms) const { return now_ms >= next_ms_; }
 
 private:

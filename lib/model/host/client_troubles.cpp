@@ -16,43 +16,30 @@ constexpr std::uint64_t least_inserts = 3;
 /// So many need no second look.
 constexpr std::uint64_t many_inserts = 50;
 
+constexpr const char* end_lock_holder = "let that work finish, or end it (SHOW PROCESSLIST, KILL)";
+constexpr unsigned too_many_connections = 1040;
+constexpr unsigned no_answer_in_time = 2013;
+
 Doubt doubt_of_connections(Trouble trouble, const ClientLook& look)
 {
+    const bool is_full = trouble == Trouble::no_connections;
     return {
-        .text = cat(
-            trouble == Trouble::no_connections ? "new clients get \"Too many connections\""
-                                               : "nine tenths of its connections are in use",
+        trouble,
+        cat(is_full ? "new clients get \"Too many connections\""
+                    : "nine tenths of its connections are in use",
             look.limit == 0 ? "" : cat(" (max_connections is ", look.limit, ")"),
             look.most_connected.empty() ? ""
-                                        : cat(", and ", look.most_connected, " holds the most"),
-            "; make the application's pool smaller, or on that server: SET GLOBAL max_connections=",
+                                        : cat(", and ", look.most_connected, " holds the most")),
+        cat("make the application's pool smaller, or on that server: SET GLOBAL max_connections=",
             look.limit == 0 ? "2*@@max_connections" : cat(2 * look.limit)),
-        .trouble = trouble};
+        {},
+        is_full ? too_many_connections : 0};
 }
 
-Doubt doubt_of_lock(const LockWait& wait)
+std::string holder_or(const std::string& holder, std::string_view otherwise)
 {
-    return {
-        .text =
-            cat("statements wait for a ",
-                wait.is_for_row ? "row" : "table",
-                " lock",
-                wait.holder.empty()
-                    ? ", as behind LOCK TABLES or a long statement"
-                    : cat(", and the oldest transaction that may hold it is in ", wait.holder),
-                "; let that work finish, or end it (SHOW PROCESSLIST, KILL)"),
-        .trouble = Trouble::blocked};
-}
-
-Doubt doubt_of_applier(const std::string& holder)
-{
-    return {
-        .text = cat(
-            "its replication waits for a client's lock",
-            holder.empty() ? ", as behind a backup"
-                           : cat(", and the oldest transaction that may hold it is in ", holder),
-            "; let that work finish, or end it (SHOW PROCESSLIST, KILL)"),
-        .trouble = Trouble::applier_blocked};
+    return holder.empty() ? cat(", as behind ", otherwise)
+                          : cat(", and the oldest transaction that may hold it is in ", holder);
 }
 
 /// An INSERT that succeeds may change no row, as with IGNORE. Only one that fails is rolled back.
@@ -82,17 +69,26 @@ std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
                               have_inserts_failed(before, look) && !look.has_uncommitted_changes;
     fruitless_looks_ = is_fruitless ? fruitless_looks_ + 1 : 0;
     if (look.applier_waits_for && before.applier_waits_for) {
-        doubts.push_back(doubt_of_applier(*look.applier_waits_for));
+        doubts.push_back(
+            {Trouble::applier_blocked,
+             cat("its replication waits for a client's lock",
+                 holder_or(*look.applier_waits_for, "a backup")),
+             end_lock_holder});
     }
     if (look.wait.time >= long_lock_wait) {
-        doubts.push_back(doubt_of_lock(look.wait));
+        doubts.push_back(
+            {Trouble::blocked,
+             cat("statements wait for a ",
+                 look.wait.is_for_row ? "row lock" : "table lock",
+                 holder_or(look.wait.holder, "LOCK TABLES or a long statement")),
+             end_lock_holder});
     } else if (
         fruitless_looks_ > 1 || (is_fruitless && look.inserts >= before.inserts + many_inserts)) {
         doubts.push_back(
-            {.text =
-                 "clients' INSERTs keep being rolled back, and nothing is committed; read the "
-                 "application's errors: a table may be full, or a key or trigger may refuse them",
-             .trouble = Trouble::failing});
+            {Trouble::failing,
+             "clients' INSERTs keep being rolled back, and nothing is committed",
+             "read the application's errors: a table may be full, or a key or trigger may refuse "
+             "them"});
     }
     return doubts;
 }
@@ -105,39 +101,33 @@ Doubt ClientTroubles::of_full_server() const
 Doubt doubt_of_slow_login()
 {
     return {
-        .text = "the server is too busy to answer a new client in time; reduce the load, or end "
-                "the heaviest statements (SHOW PROCESSLIST, KILL QUERY)",
-        .trouble = Trouble::slow_login};
+        Trouble::slow_login,
+        "the server is too busy to answer a new client in time",
+        "reduce the load, or end the heaviest statements (SHOW PROCESSLIST, KILL QUERY)",
+        {},
+        no_answer_in_time};
 }
 
-Doubt doubt_of_damage(
-    const LoggedDamage& damage,
-    const std::string& log,
-    const std::string& host,
-    const std::string& successor)
+Doubt doubt_of_damage(const LoggedDamage& damage, const std::string& log, const std::string& host)
 {
     return {
-        .text =
-            cat("InnoDB reports damaged data",
-                damage.file.empty() ? "" : cat(" in ", damage.file),
-                " (see ",
-                log,
-                ", and confirm it with CHECK TABLE); ",
-                successor.empty() ? "" : cat("mmm_control move_role writer ", successor, ", "),
-                "check the disk, then mmm_clone ",
-                host),
-        .trouble = Trouble::damage};
+        Trouble::damage,
+        cat("InnoDB reports damaged data",
+            damage.file.empty() ? "" : cat(" in ", damage.file),
+            " (see ",
+            log,
+            ", and confirm it with CHECK TABLE)"),
+        cat("check the disk, then mmm_clone ", host)};
 }
 
 Doubt doubt_of_hold(bool serves_reads)
 {
     return {
-        .text =
-            cat("the writer holds back ",
-                serves_reads ? "the answers to waiting commits" : "all its clients, readers too",
-                ", because no replica acknowledges and a lost node is not fenced yet; bring that "
-                "node back, or have it fenced"),
-        .trouble = Trouble::held};
+        Trouble::held,
+        cat("the writer holds back ",
+            serves_reads ? "the answers to waiting commits" : "all its clients, readers too",
+            ", because no replica acknowledges and a lost node is not fenced yet"),
+        "bring that node back, or have it fenced"};
 }
 
 } // namespace mmm::model

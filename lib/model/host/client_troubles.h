@@ -61,13 +61,8 @@ private:
 
 Doubt doubt_of_slow_login();
 
-/// `log` is the file in which the server has reported the damage. `successor` is empty unless
-/// `host` is the writer.
-Doubt doubt_of_damage(
-    const LoggedDamage& damage,
-    const std::string& log,
-    const std::string& host,
-    const std::string& successor);
+/// `log` is the file in which the server has reported the damage.
+Doubt doubt_of_damage(const LoggedDamage& damage, const std::string& log, const std::string& host);
 
 /// The commit guard holds all clients back, or only the answers of those that wait.
 Doubt doubt_of_hold(bool serves_reads);

@@ -6,7 +6,6 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/field_table.h"
 #include "lib/base/text.h"
-#include "lib/base/text_fields.h"
 
 #include <algorithm>
 #include <array>
@@ -15,54 +14,50 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::string_view login_prefix = "login:";
-/// In the order of Trouble.
-constexpr std::array<std::string_view, 18> trouble_words{
-    "risk",
-    "unreachable",
-    "held",
-    "no_connections",
-    "few_connections",
-    "slow_login",
-    "blocked",
-    "failing",
-    "damage",
-    "stall",
-    "no_notes",
-    "refused",
-    "unserved",
-    "other_server",
-    "stray",
-    "unfit",
-    "applier_blocked",
-    "remark"};
+constexpr std::string_view before_next_step = "; ";
 
-/// Older versions read every kind but "gap" as a risk.
-std::string kind_of_doubt(const Doubt& doubt)
-{
-    if (!doubt.failed_login_to.empty()) {
-        return cat(login_prefix, doubt.failed_login_to);
-    }
-    if (doubt.is_expiry) {
-        return "expiry";
-    }
-    if (doubt.is_gap) {
-        return "gap";
-    }
-    return cat(
-        as_words<Trouble>(trouble_words).print(doubt.trouble),
-        doubt.about.empty() ? "" : ":",
-        doubt.about);
-}
+/// In the order of Trouble. A version reads a word that it does not know as a risk.
+constexpr auto trouble_words = std::to_array<std::string_view>(
+    {"risk",
+     "gap",
+     "expiry",
+     "login",
+     "unchecked",
+     "unreachable",
+     "held",
+     "no_connections",
+     "few_connections",
+     "slow_login",
+     "blocked",
+     "failing",
+     "damage",
+     "stall",
+     "no_notes",
+     "refused",
+     "unserved",
+     "other_server",
+     "stray",
+     "unfit",
+     "applier_blocked",
+     "remark"});
 
 } // namespace
 
+std::string Doubt::text() const
+{
+    return next.empty() ? cause : cat(cause, before_next_step, next);
+}
+
+/// "KIND:ABOUT=TEXT;LENGTH,ERROR", with the length of the cause. Version 0.6.0 passes over a part
+/// that has no "=".
 std::string encode_doubts(const std::vector<Doubt>& doubts)
 {
     std::vector<std::string> parts;
-    parts.reserve(doubts.size());
     for (const auto& doubt : doubts) {
-        parts.push_back(cat(kind_of_doubt(doubt), "=", encode_field(doubt.text)));
+        const auto kind = as_words<Trouble>(trouble_words).print(doubt.trouble);
+        parts.push_back(cat(
+            kind, doubt.about.empty() ? "" : ":", doubt.about, "=", encode_field(doubt.text())));
+        parts.push_back(cat(doubt.cause.size(), ",", doubt.error));
     }
     return join(parts, ";");
 }
@@ -70,37 +65,45 @@ std::string encode_doubts(const std::vector<Doubt>& doubts)
 std::vector<Doubt> parse_doubts(std::string_view text)
 {
     std::vector<Doubt> doubts;
-    for (const auto& [kind, value] : fields_in(text)) {
-        const auto colon = kind.find(':');
-        const std::string named(colon == std::string::npos ? "" : kind.substr(colon + 1));
-        const bool is_login = kind.starts_with(login_prefix);
-        doubts.push_back(
-            {decode_field(value),
-             kind == "gap",
-             is_login ? named : "",
-             kind == "expiry",
-             as_words<Trouble>(trouble_words).parse(kind.substr(0, colon)).value_or(Trouble::none),
-             is_login ? "" : named});
+    for (const auto& part : split(text, ";")) {
+        if (const auto equals = part.find('='); equals != std::string::npos) {
+            const auto colon = std::min(part.find(':'), equals);
+            doubts.push_back(
+                {.trouble = as_words<Trouble>(trouble_words)
+                                .parse(part.substr(0, colon))
+                                .value_or(Trouble::risk),
+                 .cause = decode_field(part.substr(equals + 1)),
+                 .about = colon == equals ? "" : part.substr(colon + 1, equals - colon - 1)});
+        } else if (const auto numbers = split(part, ","); numbers.size() >= 2 && !doubts.empty()) {
+            auto& doubt = doubts.back();
+            const auto length = parse_number<std::size_t>(numbers[0]).value_or(doubt.cause.size());
+            if (length < doubt.cause.size() &&
+                doubt.cause.substr(length).starts_with(before_next_step)) {
+                doubt.next = doubt.cause.substr(length + before_next_step.size());
+                doubt.cause.resize(length);
+            }
+            doubt.error = parse_number<unsigned>(numbers[1]).value_or(0);
+        }
     }
     return doubts;
 }
 
 const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_view host)
 {
-    const auto found = std::ranges::find(doubts, host, &Doubt::failed_login_to);
-    return host.empty() || found == doubts.end() ? nullptr : &*found;
+    const auto found = std::ranges::find_if(doubts, [&](const Doubt& each) {
+        return each.trouble == Trouble::login && each.about == host;
+    });
+    return found == doubts.end() ? nullptr : &*found;
 }
 
-std::pair<std::string, std::string> cause_and_step(const Doubt& doubt)
+Doubt unchecked(std::string_view question, const Error& error, std::string next)
 {
-    const auto& text = doubt.text;
-    for (auto at = text.find("; "); at != std::string::npos; at = text.find("; ", at + 1)) {
-        const auto cause = text.substr(0, at);
-        if (std::ranges::count(cause, '(') == std::ranges::count(cause, ')')) {
-            return {cause, text.substr(at + 2)};
-        }
-    }
-    return {text, ""};
+    return {
+        Trouble::unchecked,
+        cat("not checked: ", question, " (", error.message, ")"),
+        std::move(next),
+        {},
+        error.number};
 }
 
 } // namespace mmm::model

@@ -4,15 +4,21 @@
 // acknowledged write is lost. Pure.
 #pragma once
 
+#include "lib/base/result.h"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace mmm::model {
 
-/// What clients suffer from right now (client_troubles.h).
 enum class Trouble {
-    none,
+    risk,      ///< a setting or a table that could lose writes
+    gap,       ///< it will cause a gap in the proof of a promotion (promotion/proof.h)
+    expiry,    ///< a password or certificate has expired, or will soon
+    login,     ///< a new login to the host `about` fails
+    unchecked, ///< a check has failed or is overdue
+    // What clients suffer from right now (client_troubles.h):
     unreachable,
     held, ///< by the commit guard
     no_connections,
@@ -35,18 +41,17 @@ enum class Trouble {
 };
 
 struct Doubt {
-    /// What is wrong, and what to do; the first semicolon outside parentheses separates the two.
-    std::string text;
-    /// True if the problem will cause a gap in the proof of a promotion (promotion/proof.h).
-    bool is_gap = false;
-    /// The host to which a new login fails; empty for other warnings.
-    std::string failed_login_to = {};
-    /// True if a password or certificate has expired, or will soon.
-    bool is_expiry = false;
-    Trouble trouble = Trouble::none;
-    /// The writer or the address that the trouble concerns; empty for the host itself. A doubt
-    /// about a former writer may outlast its term for a moment.
+    Trouble trouble = Trouble::risk;
+    std::string cause;
+    /// What to do. A host with version 0.6.0 has that at the end of `cause`.
+    std::string next = {};
+    /// The host or the address that the trouble concerns; empty for the host itself. A doubt about
+    /// a former writer may outlast its term for a moment.
     std::string about = {};
+    unsigned error = 0; ///< the number of the server's error that `cause` quotes
+
+    /// Both parts in one line.
+    [[nodiscard]] std::string text() const;
 
     bool operator==(const Doubt&) const = default;
 };
@@ -59,7 +64,7 @@ std::vector<Doubt> parse_doubts(std::string_view text);
 /// Null when no login to that host has failed.
 const Doubt* find_failed_login(const std::vector<Doubt>& doubts, std::string_view host);
 
-/// The two parts of its text; the second may be empty.
-std::pair<std::string, std::string> cause_and_step(const Doubt& doubt);
+/// `question` continues "not checked: ".
+Doubt unchecked(std::string_view question, const Error& error, std::string next = {});
 
 } // namespace mmm::model

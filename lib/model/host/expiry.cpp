@@ -96,18 +96,15 @@ std::vector<Doubt> doubts_of_expiries(const std::vector<Expiry>& expiries, std::
         }
         const auto when =
             expiry.at > now ? cat(" expires on ", day_of(expiry.at)) : std::string(" has expired");
+        const auto certificate = expiry.name == "server" ? "the server's TLS certificate"
+                                                         : cat("the TLS certificate ", expiry.name);
         doubts.push_back(
-            {.text = expiry.is_password
-                         ? cat("the password of ",
-                               expiry.name,
-                               when,
-                               "; change the password (for the agent's or the replication account: "
-                               "edit cluster.conf, then run \"mmm_config host\" on each host)")
-                         : cat(expiry.name == "server" ? "the server's TLS certificate"
-                                                       : cat("the TLS certificate ", expiry.name),
-                               when,
-                               "; renew the certificate"),
-             .is_expiry = true});
+            {Trouble::expiry,
+             cat(expiry.is_password ? cat("the password of ", expiry.name) : certificate, when),
+             expiry.is_password
+                 ? "change the password (for the agent's or the replication account: edit "
+                   "cluster.conf, then run \"mmm_config host\" on each host)"
+                 : "renew the certificate"});
     }
     return doubts;
 }

@@ -3,138 +3,75 @@
 #include "lib/model/host/failed_logins.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/encoded_field.h"
-#include "lib/base/text.h"
-#include "lib/base/text_fields.h"
+#include "lib/model/server/error_causes.h"
+
+#include <algorithm>
 
 namespace mmm::model {
 
 namespace {
 
-std::string step_after(const FailedLogin& login, std::string_view credentials)
+bool is_counted(const Error& error)
 {
-    switch (login.failure) {
-    case LoginFailure::unanswered_once:
-    case LoginFailure::unanswered:
-        return cat("check firewalls, and max_connections and init_connect on ", login.host);
-    case LoginFailure::no_source:
-        return cat(
-            "let this host catch up; if a file is missing or damaged, on ",
-            login.host,
-            ": FLUSH LOCAL BINARY LOGS");
-    case LoginFailure::refused:
-        break;
-    case LoginFailure::counted:
-        return cat(
-            "compare the account and the certificates of ",
-            login.host,
-            " with ",
-            credentials,
-            " and this host's TLS files; the login is tried again when one of these files changes, "
-            "or after: touch ",
-            credentials);
-    }
-    return cat("repair the account on ", login.host);
+    const auto cause = cause_of_error(error.number);
+    return cause == ErrorCause::password || cause == ErrorCause::tls;
 }
 
 } // namespace
 
-LoginFailure failure_of_login(unsigned error_number, const FailedLogin* before)
+bool is_refusal_of_login(const Error& error)
 {
-    switch (error_number) {
-    case 1045: // access denied
-    case 1698: // access denied, without a password
-    case 2026: // TLS
-        return LoginFailure::counted;
-    case 1040: // too many connections
-    case 1053: // the server shuts down
-    case 1927: // the connection was killed
-    case 2002: // no connection
-    case 2003:
-    case 2006: // the connection was lost
-    case 2013:
-        return before == nullptr ? LoginFailure::unanswered_once : LoginFailure::unanswered;
-    default:
-        return LoginFailure::refused;
-    }
+    return is_counted(error) || is_of_account(cause_of_error(error.number));
 }
 
-bool may_try_again(const FailedLogin& before, std::string_view changes)
+bool may_try_again(
+    const RefusedLogin& last, std::string_view changes, bool sees_changes, std::int64_t now_ms)
 {
-    return before.failure != LoginFailure::counted || before.changes != changes;
+    constexpr std::int64_t first_pause_ms = 5000;
+    constexpr int most_doublings = 7; // to about ten minutes
+    if (last.changes != changes) {
+        return true;
+    }
+    const auto doublings =
+        is_counted(last.error) ? std::clamp(last.count - 1, 0, most_doublings) : 1;
+    // A handshake can also fail because the connection broke.
+    const bool is_certain = cause_of_error(last.error.number) == ErrorCause::password ||
+                            (is_counted(last.error) && last.count > 1);
+    return !(is_certain && sees_changes) && now_ms - last.at_ms >= first_pause_ms << doublings;
 }
 
-std::vector<Doubt>
-doubts_of_logins(const std::vector<FailedLogin>& failed, std::string_view credentials)
+Doubt doubt_of_login(
+    const std::string& host,
+    std::string_view user,
+    const Error& error,
+    std::string_view credentials)
 {
-    std::vector<Doubt> doubts;
-    for (const auto& login : failed) {
-        if (login.failure == LoginFailure::no_source) {
-            doubts.push_back(
-                {.text =
-                     cat("after a failover this host could not replicate from ",
-                         login.host,
-                         " (",
-                         login.error,
-                         "); ",
-                         step_after(login, credentials)),
-                 .failed_login_to = login.host});
-        } else if (login.failure != LoginFailure::unanswered_once) {
-            doubts.push_back(
-                {.text =
-                     cat("a failover needs a new login to ",
-                         login.host,
-                         " as ",
-                         login.user,
-                         ", and that login fails (",
-                         login.error,
-                         "); ",
-                         step_after(login, credentials)),
-                 .failed_login_to = login.host});
-        }
-    }
-    return doubts;
+    return {
+        Trouble::login,
+        cat("a failover needs a new login to ",
+            host,
+            " as ",
+            user,
+            ", and that login fails (",
+            error.message,
+            ")"),
+        cat(step_for_error(error.number, host, credentials),
+            is_counted(error)
+                ? cat("; the login is tried again after a change, or after: touch ", credentials)
+                : ""),
+        host,
+        error.number};
 }
 
-std::string encode_logins(const std::vector<FailedLogin>& failed)
+Doubt doubt_of_source(const std::string& host, const Error& error)
 {
-    std::vector<std::string> parts;
-    parts.reserve(failed.size());
-    for (const auto& login : failed) {
-        parts.push_back(
-            cat("login=",
-                encode_field(
-                    cat("host=",
-                        encode_field(login.host),
-                        ";user=",
-                        encode_field(login.user),
-                        ";failure=",
-                        static_cast<int>(login.failure),
-                        ";error=",
-                        encode_field(login.error),
-                        ";changes=",
-                        encode_field(login.changes)))));
-    }
-    return join(parts, ";");
-}
-
-std::vector<FailedLogin> parse_logins(std::string_view text)
-{
-    std::vector<FailedLogin> failed;
-    for (const auto& entry : fields_in(text)) {
-        const auto line = decode_field(entry.value);
-        const auto fields = fields_in(line);
-        const auto failure = parse_number<std::uint8_t>(field(fields, "failure"));
-        if (failure && *failure <= static_cast<std::uint8_t>(LoginFailure::no_source)) {
-            failed.push_back(
-                {decode_field(field(fields, "host")),
-                 decode_field(field(fields, "user")),
-                 static_cast<LoginFailure>(*failure),
-                 decode_field(field(fields, "error")),
-                 decode_field(field(fields, "changes"))});
-        }
-    }
-    return failed;
+    return {
+        Trouble::login,
+        cat("after a failover this host could not replicate from ", host, " (", error.message, ")"),
+        cat("let this host catch up; if a file is missing or damaged, on ",
+            host,
+            ": FLUSH LOCAL BINARY LOGS"),
+        host};
 }
 
 } // namespace mmm::model

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// A host tests the logins that a failover would need. This file decides what a failure means. Pure.
+// When a refused login may be tried again, and what a failed one means for a failover. Pure.
 #pragma once
 
 #include "lib/model/host/doubts.h"
@@ -9,44 +9,33 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace mmm::model {
 
-enum class LoginFailure : std::uint8_t {
-    unanswered_once, ///< may only mean that the host is going down right now
-    unanswered,
-    refused,
-    /// A wrong password, or a failed TLS handshake. Servers count these, and then lock the account
-    /// or block the host.
-    counted,
-    no_source ///< the login works, but the host's binary log would not serve this replica
+struct RefusedLogin {
+    Error error;
+    /// When this host's files and the server's accounts had last changed.
+    std::string changes = {};
+    std::int64_t at_ms = 0; ///< of uptime
+    int count = 0;          ///< of refusals in a row
 };
 
-struct FailedLogin {
-    std::string host;
-    std::string user;
-    LoginFailure failure = LoginFailure::refused;
-    std::string error;
-    /// When this host's files and the other host's accounts last changed, as of the login attempt.
-    std::string changes;
+/// False for an error that no server holds against the account or the host.
+bool is_refusal_of_login(const Error& error);
 
-    bool operator==(const FailedLogin&) const = default;
-};
-
-/// Classifies a failure by the error number of the server or the client library. `before` is the
-/// failure of the previous attempt.
-LoginFailure failure_of_login(unsigned error_number, const FailedLogin* before);
-
-/// A login that failed as `counted` is not tried again until something has changed.
-bool may_try_again(const FailedLogin& before, std::string_view changes);
+/// Servers count wrong passwords and failed TLS handshakes, and then lock the account or block the
+/// host. Such a login waits for a change. If the server's changes cannot be seen, it becomes rarer.
+bool may_try_again(
+    const RefusedLogin& last, std::string_view changes, bool sees_changes, std::int64_t now_ms);
 
 /// `credentials` is the file with this host's passwords.
-std::vector<Doubt>
-doubts_of_logins(const std::vector<FailedLogin>& failed, std::string_view credentials);
+Doubt doubt_of_login(
+    const std::string& host,
+    std::string_view user,
+    const Error& error,
+    std::string_view credentials);
 
-std::string encode_logins(const std::vector<FailedLogin>& failed);
-
-std::vector<FailedLogin> parse_logins(std::string_view text);
+/// The login works, but the host's binary log would not serve this replica.
+Doubt doubt_of_source(const std::string& host, const Error& error);
 
 } // namespace mmm::model

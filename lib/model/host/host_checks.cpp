@@ -176,8 +176,9 @@ std::string replication_trouble(const ServerFacts& facts)
     }
     const auto& link = *facts.link;
     if (link.applier_errno != 0) {
-        return reason_text(
-            HostReason::failed_applier, cat(link.applier_errno, ": ", link.applier_error));
+        return make_reason(
+                   HostReason::failed_applier, cat(link.applier_errno, ": ", link.applier_error))
+            .text;
     }
     if (link.receiver_errno != 0) {
         return cat("replication I/O thread error ", link.receiver_errno, ": ", link.receiver_error);

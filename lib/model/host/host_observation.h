@@ -36,6 +36,7 @@ struct HostObservation {
     std::optional<ServerFacts> facts;
     /// Why the agent cannot query a running server, for example a refused login; otherwise empty.
     std::string kept_out;
+    unsigned kept_out_error = 0; ///< Error::number
     /// Why clients cannot reach the server over the network; empty if they can, or if unknown.
     std::string unreached;
     /// True if nobody reaches this writer, and its role cannot be moved without loss.

@@ -3,83 +3,92 @@
 #include "lib/model/host/host_reason.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/field_table.h"
+
+#include <array>
 
 namespace mmm::model {
 
 namespace {
 
-constexpr std::string_view access_prefix = "waits for access to its server: ";
-constexpr std::string_view frozen_text = "its state is frozen: nobody reaches ping_ips";
-constexpr std::string_view other_master_text = "waits for the other master";
-constexpr std::string_view recovery_prefix = "waits for ";
-constexpr std::string_view doubt_prefix = "waits for a comparison to find its data equal: ";
-constexpr std::string_view flapping_prefix = "flapping: ";
-constexpr std::string_view applier_prefix = "applier error ";
-constexpr std::string_view stuck_prefix = "clients' commits wait, ";
+/// In the order of HostReason.
+constexpr auto reason_codes = std::to_array<std::string_view>(
+    {"none",
+     "kept_out",
+     "frozen",
+     "other_master",
+     "recovery",
+     "flapping",
+     "quarantine",
+     "data_in_doubt",
+     "stuck_commits",
+     "failed_applier",
+     "other"});
 
-HostReason parse_recovery(std::string_view text)
+/// The same. Version 0.6.0 has no codes, and knows a reason by these words.
+constexpr auto reason_beginnings = std::to_array<std::string_view>(
+    {"",
+     "waits for access to its server: ",
+     "its state is frozen: nobody reaches ping_ips",
+     "waits for the other master",
+     "waits for ",
+     "flapping: ",
+     "",
+     "waits for a comparison to find its data equal: ",
+     "clients' commits wait, ",
+     "applier error ",
+     ""});
+
+std::string_view beginning_of_reason(HostReason kind)
 {
-    if (text.starts_with(flapping_prefix)) {
-        return HostReason::flapping;
+    return reason_beginnings.at(static_cast<std::size_t>(kind));
+}
+
+HostReason reason_without_code(HostState state, std::string_view text)
+{
+    using enum HostReason;
+    const bool waits = state == HostState::awaiting_recovery;
+    if (waits && text.starts_with(cat(beginning_of_reason(frozen), "; "))) {
+        return quarantine;
     }
-    if (text.starts_with(doubt_prefix)) {
-        return HostReason::data_in_doubt;
+    for (const auto kind :
+         {kept_out, frozen, other_master, stuck_commits, failed_applier, flapping, recovery}) {
+        if (text.starts_with(beginning_of_reason(kind))) {
+            return kind;
+        }
     }
-    return text.starts_with(recovery_prefix) ? HostReason::recovery : HostReason::quarantine;
+    return waits ? quarantine : other;
 }
 
 } // namespace
 
-std::string reason_text(HostReason reason, std::string_view detail)
+std::string Reason::code() const
 {
-    switch (reason) {
-    case HostReason::none:
-        break;
-    case HostReason::kept_out:
-        return cat(access_prefix, detail);
-    case HostReason::frozen:
-        return detail.empty() ? std::string(frozen_text) : cat(frozen_text, "; ", detail);
-    case HostReason::other_master:
-        return std::string(other_master_text);
-    case HostReason::recovery:
-        return cat(recovery_prefix, detail);
-    case HostReason::flapping:
-        return cat(flapping_prefix, detail);
-    case HostReason::data_in_doubt:
-        return cat(doubt_prefix, detail);
-    case HostReason::failed_applier:
-        return cat(applier_prefix, detail);
-    case HostReason::stuck_commits:
-        return cat(stuck_prefix, detail);
-    case HostReason::quarantine:
-    case HostReason::other:
-        return std::string(detail);
-    }
-    return {};
+    // The text tells these two apart. Each new code is a write to the cluster.
+    const auto told = kind == HostReason::none ? HostReason::other : kind;
+    return cat(as_words<HostReason>(reason_codes).print(told), error == 0 ? "" : cat(" ", error));
 }
 
-HostReason parse_reason(HostState state, std::string_view text)
+Reason make_reason(HostReason kind, std::string_view detail, unsigned error)
 {
-    const bool waits = state == HostState::awaiting_recovery;
+    const auto* const between = kind == HostReason::frozen && !detail.empty() ? "; " : "";
+    const auto text = cat(beginning_of_reason(kind), between, detail);
+    return {text.empty() ? HostReason::none : kind, text, error};
+}
+
+Reason parse_reason(HostState state, std::string_view code, std::string_view text)
+{
     if (text.empty()) {
-        return HostReason::none;
+        return {};
     }
-    if (text.starts_with(access_prefix)) {
-        return HostReason::kept_out;
-    }
-    if (text.starts_with(frozen_text)) { // a quarantine lasts all the same
-        return waits && text != frozen_text ? HostReason::quarantine : HostReason::frozen;
-    }
-    if (text == other_master_text) {
-        return HostReason::other_master;
-    }
-    if (text.starts_with(stuck_prefix)) {
-        return HostReason::stuck_commits;
-    }
-    if (state == HostState::replication_fail && text.starts_with(applier_prefix)) {
-        return HostReason::failed_applier;
-    }
-    return waits ? parse_recovery(text) : HostReason::other;
+    auto words = split(code);
+    words.resize(2);
+    return {
+        code.empty()
+            ? reason_without_code(state, text)
+            : as_words<HostReason>(reason_codes).parse(words[0]).value_or(HostReason::other),
+        std::string(text),
+        parse_number<unsigned>(words[1]).value_or(0)};
 }
 
 } // namespace mmm::model

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Why a host is in its state. A host publishes the reason as one line of text. Other hosts, perhaps
-// with an older or a later version, must recognise the kind of reason from that text. So all code
-// that writes or parses such texts is here. Pure.
+// Why a host is in its state. A host publishes a line of text for people, and beside it a code for
+// programs. Pure.
 #pragma once
 
 #include "lib/model/host/host_report.h"
@@ -29,12 +28,21 @@ enum class HostReason {
 /// The whole reason of a host whose server has ended in an ordinary way.
 constexpr std::string_view no_server_reason = "the server does not run";
 
-/// Returns the text of a reason. `detail` is the end of the text for kept_out, recovery, flapping,
-/// data_in_doubt, stuck_commits and failed_applier. It follows the text for frozen, and is the
-/// whole text for quarantine and other.
-std::string reason_text(HostReason reason, std::string_view detail = {});
+struct Reason {
+    HostReason kind = HostReason::none;
+    std::string text = {};
+    unsigned error = 0; ///< the number of the server's error that the text quotes
 
-/// Returns the kind of reason in a text that a host in this state has published.
-HostReason parse_reason(HostState state, std::string_view text);
+    /// For the attribute "why": "kept_out 1135".
+    [[nodiscard]] std::string code() const;
+};
+
+/// `detail` is the end of the text for kept_out, recovery, flapping, data_in_doubt, stuck_commits
+/// and failed_applier. It follows the text for frozen, and is the whole text for quarantine and
+/// other.
+Reason make_reason(HostReason kind, std::string_view detail = {}, unsigned error = 0);
+
+/// Of a host in this state, from its attributes "why" and "reason".
+Reason parse_reason(HostState state, std::string_view code, std::string_view text);
 
 } // namespace mmm::model

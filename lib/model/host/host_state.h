@@ -7,6 +7,7 @@
 
 #include "lib/model/host/host_checks.h"
 #include "lib/model/host/host_observation.h"
+#include "lib/model/host/host_reason.h"
 #include "lib/model/host/promotion_score.h"
 
 #include <cstdint>
@@ -50,7 +51,7 @@ struct HostMemory {
 struct HostJudgement {
     HostMemory memory;
     /// Why the host is not ONLINE, or why its state is frozen; empty otherwise.
-    std::string reason;
+    Reason reason;
     /// No value: the host takes no part in promotion (a slave, its server is down, or it waits
     /// for a master of an older version).
     std::optional<int> score;

@@ -11,39 +11,42 @@ namespace mmm::model {
 
 namespace {
 
-std::string trouble(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
+Reason trouble(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
 {
     if (!seen.why_not_following.empty()) {
-        return seen.why_not_following;
+        return make_reason(HostReason::other, seen.why_not_following);
     }
     if (memory.checks.failed("rep_threads") && seen.facts &&
         !(seen.facts->link && seen.facts->link->running())) {
-        return replication_trouble(*seen.facts);
+        const bool has_error = seen.facts->link && seen.facts->link->applier_errno != 0;
+        return {
+            has_error ? HostReason::failed_applier : HostReason::other,
+            replication_trouble(*seen.facts)};
     }
     if (memory.checks.failed("rep_threads")) {
-        return "was not replicating when the writer was lost";
+        return {HostReason::other, "was not replicating when the writer was lost"};
     }
-    if (memory.checks.failed("rep_backlog")) {
-        return cat("more than ", rules.max_backlog, " s behind its source");
-    }
-    return "its replication lag is not known yet";
+    return {
+        HostReason::other,
+        memory.checks.failed("rep_backlog")
+            ? cat("more than ", rules.max_backlog, " s behind its source")
+            : "its replication lag is not known yet"};
 }
 
-std::string
-why_it_waits(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
+Reason why_it_waits(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
 {
     if (seen.quarantine) {
-        return *seen.quarantine;
+        return {HostReason::quarantine, *seen.quarantine};
     }
     if (memory.waiting_since_ms) {
-        return reason_text(HostReason::other_master);
+        return make_reason(HostReason::other_master);
     }
     if (!seen.doubt_of_data.empty()) {
-        return reason_text(HostReason::data_in_doubt, seen.doubt_of_data);
+        return make_reason(HostReason::data_in_doubt, seen.doubt_of_data);
     }
     const auto set_online = cat("mmm_control set_online ", seen.host);
     if (memory.flaps.flapping) {
-        return reason_text(
+        return make_reason(
             HostReason::flapping,
             cat("left ONLINE ",
                 memory.flaps.drops,
@@ -53,13 +56,38 @@ why_it_waits(const HostMemory& memory, const HostObservation& seen, const StateR
                 set_online));
     }
     if (!memory.checks.all_ok()) {
-        return reason_text(
-            HostReason::recovery, cat("its replication: ", trouble(memory, seen, rules)));
+        return make_reason(
+            HostReason::recovery, cat("its replication: ", trouble(memory, seen, rules).text));
     }
-    return reason_text(
+    return make_reason(
         HostReason::recovery,
         rules.auto_set_online == 0 ? set_online
                                    : cat("auto_set_online (", rules.auto_set_online, " s)"));
+}
+
+std::string remark_of_online_host(const HostObservation& seen)
+{
+    if (seen.has_handed_over) {
+        return "is read-only, so that the other site can take over; to make it writable again: "
+               "mmm_site reopen";
+    }
+    if (seen.progress) {
+        return cat("cannot be promoted yet: it ", describe(*seen.progress));
+    }
+    if (seen.awaits_last_writer && !seen.is_writer()) {
+        return cat(
+            "leaves the promotion to the last writer, ",
+            seen.awaited_master,
+            ", for half a minute at most");
+    }
+    if (!seen.awaited_master.empty() && !seen.is_writer()) {
+        return cat(
+            "is not promoted while ",
+            seen.awaited_master,
+            " is starting: that master has an older version, from which more hosts can "
+            "replicate");
+    }
+    return seen.has_room ? "" : "it has no disk space left, so it is not promoted";
 }
 
 bool is_frozen(const HostMemory& memory, const HostObservation& seen)
@@ -119,55 +147,38 @@ bool is_unreached(const HostMemory& memory, const HostObservation& seen)
     return seen.facts && !seen.unreached.empty() && memory.checks.failed("mysql");
 }
 
-std::string
-reason_of(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
+Reason reason_of(const HostMemory& memory, const HostObservation& seen, const StateRules& rules)
 {
     if (!seen.kept_out.empty() && memory.state != HostState::admin_offline) {
-        return reason_text(HostReason::kept_out, seen.kept_out);
+        return make_reason(HostReason::kept_out, seen.kept_out, seen.kept_out_error);
     }
-    if (is_frozen(memory, seen)) {
-        const bool waits = memory.state == HostState::awaiting_recovery;
-        return reason_text(HostReason::frozen, waits ? seen.quarantine.value_or("") : "");
+    if (is_frozen(memory, seen)) { // a quarantine lasts all the same
+        const bool is_apart = memory.state == HostState::awaiting_recovery && seen.quarantine;
+        return {
+            is_apart ? HostReason::quarantine : HostReason::frozen,
+            make_reason(HostReason::frozen, is_apart ? *seen.quarantine : "").text};
     }
     switch (memory.state) {
     case HostState::admin_offline:
-        return cat("set offline by an operator; to undo: mmm_control set_online ", seen.host);
+        return {
+            HostReason::other,
+            cat("set offline by an operator; to undo: mmm_control set_online ", seen.host)};
     case HostState::hard_offline:
         if (is_unreached(memory, seen)) {
-            return cat("no client reaches its server: ", seen.unreached);
+            return {HostReason::other, cat("no client reaches its server: ", seen.unreached)};
         }
-        return seen.facts ? "reaches none of ping_ips, but other hosts do"
-                          : std::string(no_server_reason);
+        return make_reason(
+            HostReason::other,
+            seen.facts ? "reaches none of ping_ips, but other hosts do" : no_server_reason);
     case HostState::awaiting_recovery:
         return why_it_waits(memory, seen, rules);
     case HostState::replication_fail:
     case HostState::replication_delay:
         return trouble(memory, seen, rules);
     case HostState::online:
-        if (seen.commit_wait) {
-            return reason_text(HostReason::stuck_commits, describe(*seen.commit_wait));
-        }
-        if (seen.has_handed_over) {
-            return "is read-only, so that the other site can take over; to make it writable again: "
-                   "mmm_site reopen";
-        }
-        if (seen.progress) {
-            return cat("cannot be promoted yet: it ", describe(*seen.progress));
-        }
-        if (seen.awaits_last_writer && !seen.is_writer()) {
-            return cat(
-                "leaves the promotion to the last writer, ",
-                seen.awaited_master,
-                ", for half a minute at most");
-        }
-        if (!seen.awaited_master.empty() && !seen.is_writer()) {
-            return cat(
-                "is not promoted while ",
-                seen.awaited_master,
-                " is starting: that master has an older version, from which more hosts can "
-                "replicate");
-        }
-        return seen.has_room ? "" : "it has no disk space left, so it is not promoted";
+        return seen.commit_wait
+                   ? make_reason(HostReason::stuck_commits, describe(*seen.commit_wait))
+                   : make_reason(HostReason::other, remark_of_online_host(seen));
     case HostState::unknown:
         break;
     }

@@ -11,8 +11,7 @@
 namespace mmm::model {
 
 /// Returns one line. It contains no running times, because each new text is written to the cluster.
-std::string
-reason_of(const HostMemory& memory, const HostObservation& seen, const StateRules& rules);
+Reason reason_of(const HostMemory& memory, const HostObservation& seen, const StateRules& rules);
 
 /// True if the server runs, but clients have been unable to reach it for more than a moment.
 bool is_unreached(const HostMemory& memory, const HostObservation& seen);

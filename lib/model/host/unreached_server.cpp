@@ -42,11 +42,9 @@ WritersReach judge_unreached_writer(const UnreachedWriter& seen)
     const auto cause = cat("its server cannot be reached from ", join(seen.witnesses, ", "));
     return {
         .doubt =
-            {.text =
-                 cat(cause,
-                     obstacle.empty() ? "" : cat(", and it stays the writer, since ", obstacle),
-                     "; open the server's port in the firewalls (nft list ruleset)"),
-             .trouble = Trouble::unreachable},
+            {Trouble::unreachable,
+             cat(cause, obstacle.empty() ? "" : cat(", and it stays the writer, since ", obstacle)),
+             "open the server's port in the firewalls (nft list ruleset)"},
         .shut_out = seen.witnesses.size() < 2 ? "" : cause,
         .may_move = obstacle.empty()};
 }

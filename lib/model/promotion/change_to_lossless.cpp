@@ -13,15 +13,14 @@ namespace {
 Doubt still_available(const std::string& resource, std::string_view cause, std::string_view step)
 {
     return {
+        Trouble::gap,
         cat("commits do not wait for a replica yet, so a failover that cannot be verified waits "
             "for an operator: ",
-            cause,
-            "; ",
-            step,
+            cause),
+        cat(step,
             ", or let a failover lose the last commits: pcs resource update ",
             resource,
-            " durability=available"),
-        true};
+            " durability=available")};
 }
 
 std::vector<std::string> hosts_with_old_default(const ChangeToLossless& change)

@@ -134,7 +134,8 @@ private:
     bool is_in_quarantine(const std::string& host)
     {
         const auto state = parse_host_state(text_of("state", host));
-        return parse_reason(state, text_of("reason", host)) == HostReason::quarantine;
+        return parse_reason(state, text_of("why", host), text_of("reason", host)).kind ==
+               HostReason::quarantine;
     }
 
     void add_reports(const std::optional<OwnMemory>& own)

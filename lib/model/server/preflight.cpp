@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/server/filters.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/preflight_data.h"
@@ -25,9 +26,15 @@ public:
     {
     }
 
-    void add(std::string text) { faults_.push_back(Fault{self_.name, std::move(text)}); }
+    void add(std::string cause, std::string next = {}, bool is_warning = false)
+    {
+        faults_.push_back({self_.name, std::move(cause), std::move(next), is_warning});
+    }
 
-    void warn(std::string text) { faults_.push_back(Fault{self_.name, std::move(text), true}); }
+    void warn(std::string cause, std::string next = {})
+    {
+        add(std::move(cause), std::move(next), true);
+    }
 
     [[nodiscard]] std::string variable(std::string_view name) const
     {
@@ -54,14 +61,16 @@ ServerVariables::const_iterator find_variable(const ServerVariables& all, const 
     return modern == all.end() ? all.find(name) : modern;
 }
 
-std::string describe_bad_value(const VariableRule& rule, const SeenVariable& seen)
+void add_bad_value(Findings& findings, const VariableRule& rule, const SeenVariable& seen)
 {
     std::string remedy(rule.remedy);
     if (const auto at = remedy.find("{}"); at != std::string::npos) {
         remedy.replace(at, 2, seen.name);
     }
-    return cat(
-        seen.name, " is \"", seen.value, "\": ", rule.reason, remedy.empty() ? "" : "; ", remedy);
+    findings.add(
+        cat(seen.name, " is \"", seen.value, "\": ", rule.reason),
+        remedy,
+        rule.treatment != Treatment::refused);
 }
 
 /// A server that does not show one of these is not taken to be fine.
@@ -95,10 +104,8 @@ void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
                 series_of(self),
                 self.is_master,
                 self.may_lack_replica};
-            if (rule.is_bad(seen) && rule.treatment == Treatment::refused) {
-                findings.add(describe_bad_value(rule, seen));
-            } else if (rule.is_bad(seen)) {
-                findings.warn(describe_bad_value(rule, seen));
+            if (rule.is_bad(seen)) {
+                add_bad_value(findings, rule, seen);
             }
         }
     }
@@ -150,18 +157,19 @@ void check_kinds_of_tables(Findings& findings, const PreflightHost& self)
     // A restart empties them on that host alone, and replicas stop at the next change of a lost
     // row.
     if (const auto& names = self.settings->memory_tables; !names.empty()) {
-        findings.warn(cat(
-            "tables with ENGINE=MEMORY are empty after a restart of this server, and then differ "
-            "from the writer's: ",
-            some_tables(names),
-            "; ALTER TABLE ... ENGINE=InnoDB"));
+        findings.warn(
+            cat("tables with ENGINE=MEMORY are empty after a restart of this server, and then "
+                "differ "
+                "from the writer's: ",
+                some_tables(names)),
+            "ALTER TABLE ... ENGINE=InnoDB");
     }
     if (const auto& names = self.settings->cascades_to_virtual; !names.empty()) {
         findings.warn(
             cat("MariaDB's replicas crash when a REPLACE of several rows cascades to an index on a "
                 "virtual column, as in ",
-                some_tables(names),
-                "; make these columns STORED"));
+                some_tables(names)),
+            "make these columns STORED");
     }
 }
 
@@ -184,8 +192,8 @@ void check_persisted(Findings& findings, const PreflightHost& self)
                     variable,
                     "=",
                     stored->second,
-                    ", but the cluster must control this variable; run RESET PERSIST ",
-                    variable));
+                    ", but the cluster must control this variable"),
+                cat("run RESET PERSIST ", variable));
         }
     }
 }
@@ -212,18 +220,21 @@ void check_ways(
             cat("the server is running, but cannot be reached at this host's own address ",
                 self.address,
                 ", which replicas and clients use: ",
-                self.unreachable,
-                "; check bind_address and skip_networking in my.cnf"));
+                self.unreachable),
+            step_for_error(self.error_number, self.name));
     }
     for (const auto& peer : peers) {
         if (!peer.unreachable.empty()) {
+            const bool refuses = is_of_account(cause_of_error(peer.error_number));
             findings.warn(
                 cat("the server of ",
                     peer.name,
-                    " cannot be reached from this host: ",
-                    peer.unreachable,
-                    "; if that host is already set up, check its bind_address and the firewalls "
-                    "between the hosts"));
+                    refuses ? " refuses this host: " : " cannot be reached from this host: ",
+                    peer.unreachable),
+                cat("if ",
+                    peer.name,
+                    " has had its \"mmm_config host\" already, ",
+                    step_for_error(peer.error_number, peer.name)));
         }
     }
 }
@@ -458,14 +469,14 @@ std::string table_in_statement(const std::string& table)
 
 } // namespace
 
-std::string engines_fault(const std::vector<std::string>& tables)
+Fault engines_fault(const std::vector<std::string>& tables)
 {
-    return cat(
-        "non-transactional tables may lose committed writes in a crash: ",
-        join(tables, ", "),
-        "; ALTER TABLE ",
-        table_in_statement(tables.front()),
-        tables.size() == 1 ? " ENGINE=InnoDB" : " ENGINE=InnoDB, and the same for the others");
+    return {
+        {},
+        cat("non-transactional tables may lose committed writes in a crash: ", join(tables, ", ")),
+        cat("ALTER TABLE ",
+            table_in_statement(tables.front()),
+            tables.size() == 1 ? " ENGINE=InnoDB" : " ENGINE=InnoDB, and the same for the others")};
 }
 
 } // namespace mmm::model

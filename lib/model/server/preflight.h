@@ -47,6 +47,7 @@ struct PreflightHost {
     std::string unreachable = {};
     /// True in a standby, and with more than two masters: nobody replicates from some masters.
     bool may_lack_replica = false;
+    unsigned error_number = 0; ///< of `unreachable`
 };
 
 /// What a preflight has to know besides the servers.
@@ -58,12 +59,14 @@ struct PreflightSetup {
     std::vector<std::string> source = {};
 };
 
-/// A fault: on which host, what, and what to do, as one line.
 struct Fault {
     std::string host;
-    std::string text;
+    std::string cause;
+    std::string next = {}; ///< what to do
     /// True if the cluster works despite the fault, until something else goes wrong too.
     bool is_warning = false;
+
+    [[nodiscard]] std::string text() const { return next.empty() ? cause : cause + "; " + next; }
 
     bool operator==(const Fault&) const = default;
 };
@@ -83,6 +86,6 @@ std::vector<Fault> promise_faults(const PreflightHost& self);
 std::string log_fault(const ServerSettings& settings);
 
 /// Returns the message about tables ("schema.table") with a non-transactional engine.
-std::string engines_fault(const std::vector<std::string>& tables);
+Fault engines_fault(const std::vector<std::string>& tables);
 
 } // namespace mmm::model

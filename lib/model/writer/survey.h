@@ -4,6 +4,7 @@
 // the findings. "Members" are the other hosts of the cluster. Pure.
 #pragma once
 
+#include "lib/model/server/preflight.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
 
@@ -47,7 +48,7 @@ struct WriterFindings {
     /// WriterRecord::strangers
     std::string strangers;
     /// For each member that cannot continue from the writer's binlog: why, and what to do.
-    std::vector<std::string> cut_off;
+    std::vector<Fault> cut_off;
     /// The hosts to add to WriterSurvey::with_reused_gtids.
     std::vector<std::string> newly_with_reused_gtids;
     /// True if those are all the hosts that the reset concerns.

@@ -94,20 +94,20 @@ milliseconds time_to_outlast(milliseconds lease)
     return lease.count() == 0 ? milliseconds{0} : lease + margin;
 }
 
-std::string lease_against_token(milliseconds lease, milliseconds token, std::string_view resource)
+std::optional<Fault>
+lease_against_token(milliseconds lease, milliseconds token, std::string_view resource)
 {
     if (lease.count() == 0 || lease > 2 * token) {
-        return {};
+        return std::nullopt;
     }
-    return cat(
-        "the writer's lease (",
-        lease.count() / 1000,
-        " s) is not longer than twice Corosync's token (",
-        token.count(),
-        " ms), so the loss of another host may make the writer read-only; pcs resource update ",
-        resource,
-        " lease=",
-        (2 * token + margin).count() / 1000);
+    return Fault{
+        {},
+        cat("the writer's lease (",
+            lease.count() / 1000,
+            " s) is not longer than twice Corosync's token (",
+            token.count(),
+            " ms), so the loss of another host may make the writer read-only"),
+        cat("pcs resource update ", resource, " lease=", (2 * token + margin).count() / 1000)};
 }
 
 } // namespace mmm::model

@@ -70,6 +70,7 @@ AskServer asking_as(const db::Account& account, const model::ResourceDefinition&
             host.facts = *std::move(facts);
         } else {
             host.error = facts.error().message;
+            host.error_number = facts.error().number;
         }
         return host;
     };

@@ -3,6 +3,7 @@
 #include "lib/tools/replace/server_there.h"
 
 #include "lib/base/text.h"
+#include "lib/model/stored/stored_state.h"
 
 #include <algorithm>
 
@@ -29,7 +30,10 @@ find_server(const model::ClusterStatus& status, std::string_view resource, std::
     const auto node = std::ranges::find(status.nodes, host, &model::ClusterNode::name);
     if (node != status.nodes.end()) {
         there.state = model::parse_host_state(model::value_of(node->attributes, names.state));
-        there.reason = model::value_of(node->attributes, names.reason);
+        there.reason = model::parse_reason(
+            there.state,
+            model::value_of(node->attributes, model::attribute_name("why", resource)),
+            model::value_of(node->attributes, names.reason));
         there.since =
             parse_number<std::int64_t>(model::value_of(node->attributes, names.since)).value_or(0);
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
+#include "lib/model/host/host_reason.h"
 #include "lib/model/host/host_report.h"
 
 #include <cstdint>
@@ -21,7 +22,7 @@ struct ServerThere {
 
     /// As the host itself says: while its server starts, this may be what it said before.
     model::HostState state = model::HostState::unknown;
-    std::string reason;
+    model::Reason reason;
     std::int64_t since = 0; ///< of the state, as the host says
 
     /// Also for the cluster: mmm_control shows a host whose server starts as HARD_OFFLINE.

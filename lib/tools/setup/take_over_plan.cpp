@@ -430,7 +430,7 @@ private:
             std::erase_if(peers, [&](const auto& peer) { return peer.name == self.name; });
             for (const auto& fault : model::preflight_faults(self, peers)) {
                 (fault.is_warning ? plan_.warnings : plan_.obstacles)
-                    .push_back(cat(fault.host, ": ", fault.text));
+                    .push_back(cat(fault.host, ": ", fault.text()));
             }
         }
     }

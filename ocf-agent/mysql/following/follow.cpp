@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/model/binlog/binlog_file.h"
 #include "lib/model/following/follow_by_gtid.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/model/following/lost_by_writer.h"
@@ -21,6 +22,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
@@ -43,6 +45,32 @@ std::uint64_t term_of_stranded(
                           (!self.uses_gtid || self.executed.beyond_has_writes_of(
                                                   own.record->identity, writer.logged()));
     return has_some ? own.move : 0;
+}
+
+/// MySQL confirms nothing that waits for an acknowledgement, but its crash recovery commits such
+/// transactions if there is DDL or XA among them.
+bool were_never_confirmed(
+    const ocf::Call& call, const Settings& settings, const model::ServerFacts& writer)
+{
+    const auto own = read_host_notes(settings.resource).value_or({}).term;
+    const auto next =
+        TermStore(settings).read_last(call.deadline.within(tool_budget)).value_or(std::nullopt);
+    if (writer.family != model::ServerFamily::mysql || !own.record ||
+        !model::needs_proof(own.record->durability) || !next || next->move != own.move + 1 ||
+        !next->possible_loss.empty() || !next->accepted_loss.empty()) {
+        return false;
+    }
+    std::optional<bool> ends_with_ddl;
+    for (auto files = files_of(own.log); !files.empty() && !ends_with_ddl; files.pop_back()) {
+        look_into(files.back(), [&](const model::LogBytes& bytes) {
+            const auto last = model::last_transaction(bytes);
+            if (!last || !last->empty()) { // each start begins a file
+                ends_with_ddl = last && !writer.logged().covers(*last) &&
+                                !model::end_to_roll_back(bytes, writer.logged());
+            }
+        });
+    }
+    return ends_with_ddl.value_or(false);
 }
 
 /// The writer's refusal names only the last of the transactions that it has lost.
@@ -193,8 +221,10 @@ Result<> follow_by_plan(
 {
     const auto& resource = call.environment.resource;
     std::uint64_t own_move = 0;
+    bool was_writer = false;
     auto noted = change_notes(resource, [&](model::HostNotes& notes) {
         own_move = notes.term_without_loss(mark_of_data(settings.datadir));
+        was_writer = notes.term.is_last;
         notes.followed();
     });
     // A host that takes itself for the last writer does not doubt its relay log after a power cut.
@@ -216,6 +246,9 @@ Result<> follow_by_plan(
     log::failure(change_notes(resource, [&](model::HostNotes& notes) {
         notes.saw_writer(hosts.writer.facts->logged());
     }));
+    if (was_writer) {
+        note_event(resource, {0, hosts.self.name, cat("replicates from ", hosts.writer.name)});
+    }
     if (own_move != 0) {
         settle_loss(resource, call.environment.node, own_move);
     }
@@ -352,8 +385,10 @@ Result<> follow_writer(
         count_lost_numbers(*refusal, call, settings, *self.facts);
         add_own_writes(*refusal, self.name, own_writes);
         stand_still(call, server);
-        const auto term = term_of_stranded(
-            settings.resource, *self.facts, writers.front().facts.value_or(*self.facts));
+        const auto theirs = writers.front().facts.value_or(*self.facts);
+        const auto stranded = term_of_stranded(settings.resource, *self.facts, theirs);
+        const auto term =
+            stranded != 0 && !were_never_confirmed(call, settings, theirs) ? stranded : 0;
         return quarantine(
             call,
             cat(refusal->reason,

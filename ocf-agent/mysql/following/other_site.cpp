@@ -75,10 +75,9 @@ Result<std::vector<model::Doubt>> look_at_source(const ocf::Call& call, const Se
         break;
     case model::SiteChore::warn:
         return Doubts{
-            {cat("the source ",
-                 settings.source,
-                 " and this cluster are both writable; make one of them read-only"),
-             true}};
+            {model::Trouble::gap,
+             cat("the source ", settings.source, " and this cluster are both writable"),
+             "make one of them read-only"}};
     case model::SiteChore::give_up_ticket:
         log::notice(
             cat("the site at ",
@@ -128,16 +127,12 @@ void watch_in_background(const ocf::Call& call, const Settings& settings, bool i
                                 : !found ? &found.error()
                                          : nullptr;
             error != nullptr && error->code == Errc::access_denied) {
-            doubts.push_back({cat(
-                "not checked: whether the other site has taken over (",
-                error->message,
-                "); see mmm_site grants")});
+            doubts.push_back(model::unchecked(
+                "whether the other site has taken over", *error, "see mmm_site grants"));
         } else if (error != nullptr) {
             log::info(cat("could not check the other site: ", error->message));
         }
-        update_agent_state(settings.resource, [&](AgentState& state) {
-            want_doubts(settings.resource, state.site_doubts, doubts, state);
-        });
+        keep_doubts(settings.resource, "site", doubts);
     }));
 }
 
@@ -180,10 +175,10 @@ Result<> mind_other_site(
                           (model::is_outside(writer) && writer != settings.source));
     if (!watches) {
         const auto& state = read_agent_state(settings.resource);
-        if (!state.site_doubts.empty() || state.role.has_handed_over) {
+        if (state.doubts.contains("site") || state.role.has_handed_over) {
             update_agent_state(settings.resource, [&](AgentState& now) {
                 now.role.has_handed_over = false;
-                want_doubts(settings.resource, now.site_doubts, {}, now);
+                want_doubts(settings.resource, "site", {}, now);
             });
         }
         return {};

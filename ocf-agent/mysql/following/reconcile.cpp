@@ -142,7 +142,7 @@ void look_for_writer(const ocf::Call& call, const Settings& settings, const mode
 Result<> note_standing(const std::string& resource, const model::HostFacts& self)
 {
     const auto& before = read_agent_state(resource);
-    const auto why = model::why_bystander(self, before.promise.log_fault);
+    const auto why = model::why_bystander(self, before.log_fault.value_or(""));
     if (why == before.role.bystander) {
         return {};
     }
@@ -258,10 +258,7 @@ model::ReplicaSituation situation_of(
         .may_repair = is_chore_due(state.repaired_at_ms),
         .has_fetched_again = !state.fetched_again_at.empty() &&
                              state.fetched_again_at == self.facts->executed.to_text(),
-        .has_damage = std::ranges::count(
-                          model::parse_doubts(state.clients.doubts),
-                          model::Trouble::damage,
-                          &model::Doubt::trouble) > 0};
+        .has_damage = state.has_doubt(model::Trouble::damage)};
 }
 
 /// For longer than a large transaction needs to a replica: an operator's STOP REPLICA is at stake.

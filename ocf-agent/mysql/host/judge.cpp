@@ -109,10 +109,7 @@ observe_host(const ocf::Call& call, const Settings& settings, const AgentState& 
     seen.quarantine = state.role.quarantine;
     seen.why_not_following = state.role.why_not_following;
     seen.is_refused = !state.refusal.empty() && state.role.writer.empty();
-    seen.refuses_logins = state.logins.is_refusing || std::ranges::count(
-                                                          model::parse_doubts(state.try_doubts),
-                                                          model::Trouble::unfit,
-                                                          &model::Doubt::trouble) > 0;
+    seen.refuses_logins = state.refuses_logins || state.has_doubt(model::Trouble::unfit);
     seen.has_other_data = state.difference.differs;
     seen.doubt_of_data = model::needs_proof(settings.durability) ? state.difference.doubt : "";
     seen.now = wall_clock();
@@ -150,7 +147,7 @@ void keep_still(const ocf::Call& call, db::Server& server, const model::ServerFa
 /// What one look at the server gave.
 struct Look {
     const model::ServerFacts* facts = nullptr;
-    std::string kept_out = {};
+    Error kept_out = {};
     std::optional<model::StalledWrites> stalled = std::nullopt;
 };
 
@@ -161,7 +158,10 @@ void want_troubles(
         want_if_any(model::attribute_name(what, resource), value, state);
     };
     want_told("waiting", seen.commit_wait ? seen.commit_wait->to_text() : "");
-    want_told("refusal", seen.is_refused ? encode_field(state.refusal) : "");
+    // It stays while the promotion is tried again, so that each look gets the same answer.
+    if (seen.is_refused || !state.role.writer.empty()) {
+        want_told("refusal", seen.is_refused ? encode_field(state.refusal) : "");
+    }
     if (!seen.is_writer()) {
         want_told("alone", "");
     }
@@ -241,7 +241,8 @@ void judge_look(
                                    : state.clients.commit_wait;
             want_troubles(call.environment.resource, seen, state);
         }
-        seen.kept_out = look.kept_out;
+        seen.kept_out = look.kept_out.message;
+        seen.kept_out_error = look.kept_out.number;
         seen.unreached = answers.reach.why;
         seen.has_no_successor = answers.reach.has_no_successor;
         seen.order = answers.order;
@@ -308,8 +309,7 @@ void judge_server(
 void judge_kept_out(
     const ocf::Call& call, const Settings& settings, const Error& error, const KnownInputs& inputs)
 {
-    judge_look(
-        call, settings, inputs, gather(call, settings, inputs, nullptr), {nullptr, error.message});
+    judge_look(call, settings, inputs, gather(call, settings, inputs, nullptr), {nullptr, error});
 }
 
 Result<model::ServerFacts>

@@ -200,7 +200,7 @@ void keep_notes(
         noted != nullptr && !state.role.writer.empty() && !data.continues(*noted);
     const bool syncs_otherwise = notes->unsynced != unsynced_of(settings, *log);
     if (was_reset || syncs_otherwise || situation != state.notes.compared ||
-        !state.notes.doubts.empty() ||
+        state.doubts.contains("notes") ||
         uptime_ms() - state.notes.written_at_ms >= notes_interval_ms) {
         // A slow system disk must not make the monitor fail.
         log::failure(run_in_background("mmm-notes", {}, [=] {
@@ -223,19 +223,19 @@ void judge_notes(const Settings& settings, const Result<>& written)
     const bool is_silent = !written && model::needs_proof(settings.durability);
     std::vector<model::Doubt> doubts;
     if (!written) {
-        doubts.push_back({cat(
-            "it cannot write its state files in ",
-            model::lasting_directory,
-            is_silent ? ", so it sends no semi-sync acknowledgements" : "",
-            "; free some disk space there, or make that directory writable")});
-        doubts.back().trouble = is_silent ? model::Trouble::no_notes : model::Trouble::none;
-        if (read_agent_state(settings.resource).notes.doubts.empty()) {
+        doubts.push_back(
+            {is_silent ? model::Trouble::no_notes : model::Trouble::risk,
+             cat("it cannot write its state files in ",
+                 model::lasting_directory,
+                 is_silent ? ", so it sends no semi-sync acknowledgements" : ""),
+             "free some disk space there, or make that directory writable"});
+        if (!read_agent_state(settings.resource).doubts.contains("notes")) {
             log::failure(written);
         }
     }
     update_agent_state(settings.resource, [&](AgentState& state) {
         state.role.cannot_keep_notes = is_silent;
-        want_doubts(settings.resource, state.notes.doubts, doubts, state);
+        want_doubts(settings.resource, "notes", doubts, state);
     });
 }
 

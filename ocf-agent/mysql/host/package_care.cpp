@@ -5,7 +5,7 @@
 #include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/db/connection.h"
+#include "lib/node/login_keeper.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <sys/stat.h>
@@ -21,12 +21,7 @@ constexpr std::chrono::seconds log_flush_limit{5};
 
 Result<> flush_text_logs(const Settings& settings)
 {
-    const auto accounts = read_accounts(settings);
-    RETURN_IF_ERROR(accounts);
-    db::Endpoint endpoint;
-    endpoint.socket = settings.socket;
-    auto connection =
-        db::Connection::open(endpoint, accounts->agent, Deadline::after(log_flush_limit));
+    auto connection = log_in(settings, "", Deadline::after(log_flush_limit));
     RETURN_IF_ERROR(connection);
     RETURN_IF_ERROR(connection->execute("FLUSH LOCAL ERROR LOGS, SLOW LOGS, GENERAL LOGS"));
     log::notice("the server's error log was removed, probably by logrotate; it has a new one now");

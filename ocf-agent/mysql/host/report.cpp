@@ -190,7 +190,8 @@ void want_host_state(
     const model::ReportAttributes names(call.environment.resource);
     state.wanted[names.state] = model::to_text(judgement.state());
     state.wanted[names.since] = std::to_string(judgement.memory.since);
-    state.wanted[names.reason] = printable(judgement.reason);
+    state.wanted[names.reason] = printable(judgement.reason.text);
+    state.wanted[model::attribute_name("why", call.environment.resource)] = judgement.reason.code();
     state.wanted[names.checks] = model::encode_checks(judgement.memory.checks.results);
 }
 
@@ -253,31 +254,36 @@ void want_if_any(const std::string& name, const std::string& value, AgentState& 
 
 void want_doubts(
     const std::string& resource,
-    std::string& list,
+    const std::string& name,
     const std::vector<model::Doubt>& doubts,
     AgentState& state)
 {
-    const auto before = model::parse_doubts(std::exchange(list, model::encode_doubts(doubts)));
+    const auto before = state.doubts_of(name);
     for (const auto& doubt : doubts) {
         if (std::ranges::find(before, doubt) == before.end()) {
             const bool is_information = doubt.trouble == model::Trouble::remark ||
                                         doubt.trouble == model::Trouble::applier_blocked;
-            (is_information ? log::info : log::warning)(doubt.text);
+            (is_information ? log::info : log::warning)(doubt.text());
         }
     }
-    std::vector<std::string> lists{
-        state.writer_watch.doubts,
-        state.promise.variable_doubts,
-        state.promise.host_doubts,
-        state.notes.doubts,
-        state.alone.hold_doubts,
-        state.alone.default_doubts,
-        state.logins.doubts,
-        state.clients.doubts,
-        state.try_doubts,
-        state.site_doubts};
-    std::erase(lists, std::string());
+    state.doubts[name] = model::encode_doubts(doubts);
+    std::erase_if(state.doubts, [](const auto& each) { return each.second.empty(); });
+    std::vector<std::string> lists;
+    for (const auto& each : state.doubts) {
+        lists.push_back(each.second);
+    }
     want_if_any(model::attribute_name("doubts", resource), join(lists, ";"), state);
+}
+
+bool keep_doubts(
+    const std::string& resource, const std::string& name, const std::vector<model::Doubt>& doubts)
+{
+    const bool are_new = read_agent_state(resource).doubts_of(name) != doubts;
+    if (are_new) {
+        update_agent_state(
+            resource, [&](AgentState& state) { want_doubts(resource, name, doubts, state); });
+    }
+    return are_new;
 }
 
 void publish_score(const ocf::Call& call)

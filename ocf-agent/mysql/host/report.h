@@ -38,13 +38,16 @@ Result<> publish_for_sure(
 /// Puts a rarely used attribute into state.wanted, but only if the host has or had a value for it.
 void want_if_any(const std::string& name, const std::string& value, AgentState& state);
 
-/// Replaces one of the state's lists of warnings, logs the new warnings, and puts all lists into
-/// state.wanted.
+/// Replaces the doubts of this name, logs the new ones, and puts all doubts into state.wanted.
 void want_doubts(
     const std::string& resource,
-    std::string& list,
+    const std::string& name,
     const std::vector<model::Doubt>& doubts,
     AgentState& state);
+
+/// The same for a caller that does not hold the state. True if something has changed.
+bool keep_doubts(
+    const std::string& resource, const std::string& name, const std::vector<model::Doubt>& doubts);
 
 /// Publishes only the promotion score, by which the cluster chooses the next writer.
 void publish_score(const ocf::Call& call);

@@ -43,12 +43,21 @@ std::int64_t last_action_ms(const std::string& resource)
 
 Result<> note_lease_end(const std::string& resource, const std::string& why)
 {
-    return write_state_file(model::stored_path("mysql-R.closed", resource), {{"reason", why}});
+    return write_state_file(
+        model::stored_path("mysql-R.closed", resource),
+        {{"reason", why}, {"at_ms", cat(wall_clock_ms())}});
 }
 
 std::string lease_end(const std::string& resource)
 {
     return value_in(model::stored_path("mysql-R.closed", resource), "reason");
+}
+
+std::int64_t lease_end_ms(const std::string& resource)
+{
+    return parse_number<std::int64_t>(
+               value_in(model::stored_path("mysql-R.closed", resource), "at_ms"))
+        .value_or(0);
 }
 
 void forget_lease_end(const std::string& resource)

@@ -24,6 +24,8 @@ Result<> note_lease_end(const std::string& resource, const std::string& why);
 /// Returns that reason. Empty if the daemon has not made the server read-only since its last
 /// promotion or start.
 std::string lease_end(const std::string& resource);
+/// When, since the epoch; 0 if unknown.
+std::int64_t lease_end_ms(const std::string& resource);
 
 void forget_lease_end(const std::string& resource);
 

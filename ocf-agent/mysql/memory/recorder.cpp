@@ -31,6 +31,7 @@ using std::chrono::seconds;
 constexpr seconds record_budget{10};
 /// Losses that a host tells the others of; one return may find two.
 constexpr std::ptrdiff_t most_told = 5;
+constexpr std::ptrdiff_t most_events_told = 12;
 /// An older request, or notice, was about another move.
 constexpr std::int64_t recent_ms = 120000;
 /// For so long a host asks the writer for the end of an unfinished move.
@@ -91,6 +92,7 @@ std::optional<model::Outage> outage_of(const UntoldMove& move, Deadline deadline
 }
 
 model::MoveEntry whole_entry_of(
+    const std::string& resource,
     const model::WriterRecord& record,
     const UntoldMove& move,
     const ClusterMemory& memory,
@@ -109,10 +111,26 @@ model::MoveEntry whole_entry_of(
         since = closing->at_ms;
     }
     if (!record.former.empty()) {
+        // Its lease, or a person, may have closed the old writer long before the cluster acted.
+        auto known = config::HistoryFile(resource).read().value_or({});
+        std::erase_if(known, [&](const model::HistoryEntry& each) {
+            const auto* other = std::get_if<model::MoveEntry>(&each);
+            return other != nullptr && other->time_ms == entry.time_ms;
+        });
+        for (const auto& told : model::parse_history(
+                 join(memory.read_losses(deadline.within(hearsay_budget)), "\n"))) {
+            if (std::holds_alternative<model::EventEntry>(told)) {
+                known.push_back(told);
+            }
+        }
+        const auto end = model::end_of_writes(known, record.former);
+        // A notice from before the last move is not about this one.
+        const bool is_noticed_now = since > model::time_of_last_move(known);
+        since = is_noticed_now ? std::min(since, end.value_or(since)) : end.value_or(0);
         entry.kind = closing ? model::MoveKind::planned : model::MoveKind::failover;
         entry.outage = closing ? std::nullopt : outage_of(move, deadline.within(hearsay_budget));
         const auto opened_at_ms = std::max(record.opened_at_ms, move.opened_at_ms);
-        if (since > 0 && opened_at_ms - since < recent_ms) {
+        if (since > 0) {
             entry.interruption_ms = std::max<std::int64_t>(opened_at_ms - since, 0);
         }
     }
@@ -126,8 +144,9 @@ bool is_finding_of(const model::HistoryEntry& entry, const std::string& host)
         return rebuild->host == host;
     }
     const auto* move = std::get_if<model::MoveEntry>(&entry);
+    const auto* loss = std::get_if<model::LossEntry>(&entry);
     return move != nullptr ? move->from == host && !move->settled.empty()
-                           : std::get<model::LossEntry>(entry).host == host;
+                           : loss != nullptr && loss->host == host;
 }
 
 /// Here, and for the other hosts to read.
@@ -224,7 +243,7 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
     const ClusterMemory memory(resource);
     const auto soon = Deadline::after(record_budget);
     auto told = TermStore(settings).tell_opening(term, soon);
-    auto entry = whole_entry_of(term, move, memory, soon);
+    auto entry = whole_entry_of(resource, term, move, memory, soon);
     entry.from = model::writer_before(entry, config::HistoryFile(resource).read().value_or({}));
     if (move.has_stayed_open && entry.from == entry.to) {
         // After a change of a parameter Pacemaker can forget that the server is promoted.
@@ -350,12 +369,18 @@ bool complete_history(const std::string& resource, const model::WriterRecord& la
 void tell_own_history(const std::string& resource, const std::string& host)
 {
     std::vector<std::string> lines;
+    std::vector<std::string> events;
     for (const auto& entry : config::HistoryFile(resource).read().value_or({})) {
         if (is_finding_of(entry, host)) {
             lines.push_back(print_entry(entry));
+        } else if (const auto* event = std::get_if<model::EventEntry>(&entry);
+                   event != nullptr && event->host == host) {
+            events.push_back(print_entry(entry));
         }
     }
     lines.erase(lines.begin(), lines.end() - std::min(std::ssize(lines), most_told));
+    lines.insert(
+        lines.end(), events.end() - std::min(std::ssize(events), most_events_told), events.end());
     log::failure(ClusterMemory(resource).write_losses(lines, Deadline::after(record_budget)));
 }
 
@@ -381,11 +406,13 @@ void settle_loss(const std::string& resource, const std::string& host, std::uint
 void collect_losses(const std::string& resource)
 {
     const auto deadline = Deadline::after(record_budget);
+    const config::HistoryFile history(resource);
+    const auto known = history.read().value_or({});
     for (const auto& line : ClusterMemory(resource).read_losses(deadline)) {
         const auto entry = model::parse_entry(line);
-        const config::HistoryFile history(resource);
         const auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
-        if (entry && (move == nullptr || has_move(history.read().value_or({}), *move))) {
+        if (entry && std::ranges::count(known, *entry) == 0 &&
+            (move == nullptr || has_move(known, *move))) {
             log::failure(history.append(*entry, deadline));
         }
     }

@@ -11,6 +11,7 @@
 #include "lib/model/host/promotion_score.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
 #include "ocf-agent/mysql/steps/worker_care.h"
@@ -107,6 +108,8 @@ ocf::Outcome put_off_promotion(const ocf::Call& call, const Settings& settings, 
             cat("the promotion of ", node, " is postponed, it ", model::describe(*progress)));
     } else {
         log::error(cat("could not promote: ", std::get<std::string>(why)));
+        note_event(
+            settings.resource, {0, node, cat("could not promote: ", std::get<std::string>(why))});
     }
     auto judged = look_and_judge(call, settings, {});
     if (judged && cluster_knows_score(call, settings, model::score::never)) {

@@ -8,6 +8,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/promotion/promotion.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -82,6 +83,8 @@ void reconsider_refusal(const ocf::Call& call, const Settings& settings, db::Ser
         log::notice(cat("the promotion of ", call.environment.node, " is not refused any more"));
     } else if (reason != before) {
         log::error(cat("could not promote: ", reason));
+        note_event(
+            settings.resource, {0, call.environment.node, cat("could not promote: ", reason)});
     }
     update_agent_state(settings.resource, [&](AgentState& now) { now.refusal = reason; });
 }

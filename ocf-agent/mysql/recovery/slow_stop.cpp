@@ -33,6 +33,7 @@ kill_in_shutdown(const ocf::Call& call, const Settings& settings, pid_t pid, std
 {
     log::warning(cat("the server (pid ", pid, ") did not end after SIGTERM: killing it; ", cause));
     update_agent_state(settings.resource, [&](AgentState& state) {
+        state.wanted[model::attribute_name("why", settings.resource)] = model::Reason().code();
         state.wanted[model::attribute_name("reason", settings.resource)] = cat(
             "its server was killed during its shutdown: ",
             cause,

@@ -89,12 +89,10 @@ Settings with_durability_for_now(
     const ocf::Call& call, const Settings& settings, const model::HostFacts& self)
 {
     const auto obstacle = find_obstacle(call, settings, self);
-    if (obstacle || is_still_available(settings.resource)) {
-        const auto doubts = obstacle ? std::vector{*obstacle} : std::vector<model::Doubt>();
-        update_agent_state(settings.resource, [&](AgentState& state) {
-            want_doubts(settings.resource, state.alone.default_doubts, doubts, state);
-        });
-    }
+    keep_doubts(
+        settings.resource,
+        "default",
+        obstacle ? std::vector{*obstacle} : std::vector<model::Doubt>());
     auto for_now = settings;
     if (obstacle) {
         for_now.durability = model::Durability::available;
@@ -105,7 +103,7 @@ Settings with_durability_for_now(
 
 bool is_still_available(const std::string& resource)
 {
-    return !read_agent_state(resource).alone.default_doubts.empty();
+    return read_agent_state(resource).doubts.contains("default");
 }
 
 } // namespace mmm::mysql

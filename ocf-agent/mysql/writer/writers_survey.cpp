@@ -210,18 +210,18 @@ doubts_of_writer(const model::WriterFindings& findings, const model::WriterRecor
     std::vector<model::Doubt> doubts;
     if (!term.strangers.empty()) {
         doubts.push_back(
-            {cat(term.strangers,
-                 ", so a failover cannot verify that nothing is lost; switch semi-sync off on "
-                 "that replica (rpl_semi_sync_slave_enabled, rpl_semi_sync_replica_enabled), and "
-                 "restart its replication I/O thread"),
-             true});
+            {model::Trouble::gap,
+             cat(term.strangers, ", so a failover cannot verify that nothing is lost"),
+             "switch semi-sync off on that replica (rpl_semi_sync_slave_enabled, "
+             "rpl_semi_sync_replica_enabled), and restart its replication I/O thread"});
     }
-    for (const auto& why : findings.cut_off) {
-        doubts.push_back({why, !term.broken_log.empty()});
+    const auto trouble = term.broken_log.empty() ? model::Trouble::risk : model::Trouble::gap;
+    for (const auto& fault : findings.cut_off) {
+        doubts.push_back({trouble, fault.cause, fault.next});
     }
     if (findings.cut_off.empty() && !term.broken_log.empty()) {
         doubts.push_back(
-            {cat("no other master has all of the writer's data: ", term.broken_log), true});
+            {trouble, cat("no other master has all of the writer's data: ", term.broken_log)});
     }
     return doubts;
 }
@@ -243,9 +243,10 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
     const bool has_found = !findings.strangers.empty() || !findings.cut_off.empty() ||
                            !findings.newly_with_reused_gtids.empty();
     watch.is_suspicious =
-        has_found && !watch.is_suspicious && (watch.doubts.empty() || watch.has_failed);
+        has_found && !watch.is_suspicious &&
+        (!read_agent_state(settings.resource).doubts.contains("survey") || watch.has_failed);
     const auto waits = durability_in_force(settings, survey.self.facts->semi_sync);
-    const auto log_fault = read_agent_state(settings.resource).promise.log_fault;
+    const auto log_fault = read_agent_state(settings.resource).log_fault.value_or("");
     const bool is_unsynced = read_agent_state(settings.resource).notes.has_unsynced_commits;
     const auto confirmed = watch.is_suspicious ? model::WriterFindings{} : findings;
     model::WriterRecord term;
@@ -275,10 +276,11 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
 /// What was found before stays. A single failure is not told: the cluster's tools fail for a moment
 /// whenever its coordinator changes.
 std::optional<std::vector<model::Doubt>>
-doubts_after_failure(const WriterWatch& watch, const Error& error)
+doubts_after_failure(const std::string& resource, const WriterWatch& watch, const Error& error)
 {
-    const model::Doubt unchecked{"not checked: who acknowledges its commits; see its log"};
-    auto doubts = model::parse_doubts(watch.doubts);
+    const model::Doubt unchecked{
+        model::Trouble::unchecked, "not checked: who acknowledges its commits", "see its log"};
+    auto doubts = read_agent_state(resource).doubts_of("survey");
     const bool is_new = watch.has_failed && std::ranges::count(doubts, unchecked) == 0;
     log::write(
         is_new ? log::Level::warning : log::Level::info,
@@ -314,7 +316,7 @@ void survey_replicas(
             " ",
             model::to_text(durability_in_force(settings, facts.semi_sync)),
             " ",
-            read_agent_state(resource).promise.log_fault,
+            read_agent_state(resource).log_fault.value_or(""),
             read_agent_state(resource).notes.has_unsynced_commits ? " unsynced" : "",
             " read by ");
     const bool may_lift_alone =
@@ -348,7 +350,7 @@ void survey_replicas(
             const auto judged =
                 survey ? judge_and_record(call, settings, *survey, watch) : survey.error();
             watch.surveyed = judged ? now : "";
-            doubts = judged ? *judged : doubts_after_failure(watch, judged.error());
+            doubts = judged ? *judged : doubts_after_failure(resource, watch, judged.error());
             watch.has_failed = !judged;
         }
     }
@@ -360,14 +362,14 @@ void survey_replicas(
             want_if_any(model::attribute_name("alone", resource), "", state);
         }
         if (doubts) {
-            want_doubts(resource, state.writer_watch.doubts, *doubts, state);
+            want_doubts(resource, "survey", *doubts, state);
         }
     });
 }
 
 WriterWatch first_watch(const WriterWatch& last, const model::PromotionInputs& inputs)
 {
-    WriterWatch watch{.server_ids = last.server_ids, .doubts = last.doubts};
+    WriterWatch watch{.server_ids = last.server_ids};
     auto known = split(last.known_hosts);
     for (const auto& peer : inputs.peers) {
         if (!peer.address.empty() && !model::is_outside(peer.name) &&

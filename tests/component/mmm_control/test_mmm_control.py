@@ -150,7 +150,7 @@ class Usage(MmmControlTest):
 
     def test_names_the_nearest_command_for_a_typo(self):
         done = self.run_it("shwo")
-        self.assertTrue(done.stdout.startswith("Invalid command 'shwo'\n\nDid you mean 'show'?\n"), done.stdout)
+        self.assertEqual(done.stdout.strip(), "Invalid command 'shwo'. Did you mean 'show'?")
         self.assertEqual((done.returncode, self.run_it("--strict", "shwo").returncode), (0, 2))
 
     def test_repeats_an_invalid_command_before_the_help(self):

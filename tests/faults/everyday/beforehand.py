@@ -69,18 +69,33 @@ def the_master_that_takes_logins_is_chosen(scene):
 def a_wrong_password_locks_no_account(scene):
     """The slave's replication account has another password, and four wrong ones would lock it. Each master tries once, and again
     when the account has changed."""
-    def denied():
-        return int(scene.sql("slave1", "SHOW GLOBAL STATUS LIKE 'Access_denied_errors'").split()[1])
     before = switch(scene, "slave1", max_password_errors=4)
     only_on(scene, "slave1", f"ALTER USER {with_password('another-one')}")
-    for master in (scene.writer_, scene.other):
-        scene.why_says(f"{master}: ", "login to slave1 as mmm_replication", "Access denied")
-    scene.writes_for(40)  # the slave's own monitor publishes the change, which allows one more try
-    count = denied()
-    scene.stays(20, "no further login with the wrong password", lambda: denied() == count)
+    scene.why_says("login to slave1 as mmm_replication", "Access denied", "(tried from M1, M2)", within=90)
+    tries_no_more(scene, "slave1")
     only_on(scene, "slave1", f"ALTER USER {with_password(password_of_replication(scene))}")
     scene.why_is_silent_on("login to")
     switch(scene, "slave1", **before)
+
+
+def tries_no_more(scene, node):
+    def denied():
+        return int(scene.sql(node, "SHOW GLOBAL STATUS LIKE 'Access_denied_errors'").split()[1])
+    scene.writes_for(40)  # the host publishes the change of its accounts, which allows one more try
+    count = denied()
+    scene.stays(45, "no further login with the wrong password", lambda: denied() == count)
+
+
+@scenario(moves=0, servers=(MARIADB,), longest=5)
+def a_wrong_password_of_the_agent_is_not_repeated(scene):
+    """The agent's account on the other master has another password for the other hosts. No check of theirs repeats its login."""
+    accounts = [f"mmm_agent@'{scene.address(node)}'" for node in (scene.writer_, "slave1")]
+    hashed = scene.sql(scene.other, "SELECT Password FROM mysql.user WHERE User = 'mmm_agent' LIMIT 1")
+    only_on(scene, scene.other, "ALTER USER " + ", ".join(f"{each} IDENTIFIED BY 'another-one'" for each in accounts))
+    scene.why_says(f"login to {scene.other} as mmm_agent", "Access denied", within=90)
+    tries_no_more(scene, scene.other)
+    only_on(scene, scene.other, "ALTER USER " + ", ".join(f"{each} IDENTIFIED BY PASSWORD '{hashed}'" for each in accounts))
+    scene.why_is_silent_on("login to")
 
 
 @scenario(moves=0, servers=(MARIADB,), longest=5)

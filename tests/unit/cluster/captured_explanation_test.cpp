@@ -82,8 +82,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
+            "writer: M2 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
@@ -91,8 +91,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
+            "writer: M2 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
@@ -101,8 +101,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "cluster: mysql-clone is unmanaged (is-managed=false): the cluster does not start, "
             "stop or move it. Next: pcs resource manage mysql-clone\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
+            "writer: M2 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
@@ -111,11 +111,11 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "M2: is in maintenance, so the cluster changes nothing on this host. Next: pcs node "
             "unmaintenance M2\n"
+            "readers: M1 has no address of the role reader\n"
             "writer: M2 is the writer and has the role writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
-            "readers: M1 has no address of the role reader\n"},
+            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"},
         Situation{
             "refused",
             "configuration",
@@ -123,8 +123,8 @@ INSTANTIATE_TEST_SUITE_P(
             "M1 are missing here; Pacemaker does not start the database on this host until "
             "T1795260795 (migration-threshold=1, failure-timeout=5s). Next: fix the cause, then "
             "pcs resource cleanup mysql node=M2\n"
-            "writer: M1 is the writer and has the role writer\n"
             "writer: no other host could take over if M1 were lost\n"
+            "writer: M1 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
@@ -132,8 +132,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
+            "writer: M2 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
@@ -143,10 +143,10 @@ INSTANTIATE_TEST_SUITE_P(
             "M1, slave1), so it starts and promotes nothing. Next: run mmm_control status on the "
             "missing nodes, which may be running; start the nodes that are down, or repair the "
             "network between the nodes (corosync-quorumtool)\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
             "M1: is out of this host's sight, and may be running\n"
             "slave1: is out of this host's sight, and may be running\n"
+            "writer: M2 is the writer and has the role writer\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "healthy",
@@ -178,8 +178,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "M2: the constraint cli-ban-mysql-clone-on-M2 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M2\n"
-            "writer: M1 is the writer and has the role writer\n"
             "writer: no other host could take over if M1 were lost\n"
+            "writer: M1 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE\n",
             "3.0.0"},
@@ -188,8 +188,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
-            "writer: M1 is the writer and has the role writer\n"
             "writer: no other host could take over if M1 were lost\n"
+            "writer: M1 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -200,8 +200,8 @@ INSTANTIATE_TEST_SUITE_P(
             "Pacemaker does not start the database on this host until T1797777536 "
             "(migration-threshold=1, failure-timeout=5s). Next: fix the cause, then pcs resource "
             "cleanup mysql node=M2\n"
-            "writer: M1 is the writer and has the role writer\n"
             "writer: no other host could take over if M1 were lost\n"
+            "writer: M1 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -210,8 +210,8 @@ INSTANTIATE_TEST_SUITE_P(
             "configuration",
             "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
-            "writer: M2 is the writer and has the role writer\n"
             "writer: no other host could take over if M2 were lost\n"
+            "writer: M2 is the writer and has the role writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n",
             "3.0.0"}));

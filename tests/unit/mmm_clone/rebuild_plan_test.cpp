@@ -163,7 +163,7 @@ TEST_F(ABrokenReplica, KeepsTheOldDataOfAnEarlierReplacement)
 TEST_F(ABrokenReplica, KeepsItsDataWhileTheWriterIsInDoubt)
 {
     cluster_.node("M1").attributes["mmm-doubts-mysql"] =
-        model::encode_doubts({{.text = "a page", .trouble = model::Trouble::damage}});
+        model::encode_doubts({{model::Trouble::damage, "a page"}});
     expect_refusal("damaged data too");
     term_.broken_log = "reset";
     expect_refusal("was reset");

@@ -137,7 +137,7 @@ INSTANTIATE_TEST_SUITE_P(
         "move_role writer",
         "move_role writer M2 M1",
         "set_ip",
-        "history 3",
+        "history all",
         "history --last",
         "history --last 0",
         "history --last x",
@@ -261,12 +261,14 @@ TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
         "    status [--watch [<seconds>]]      - show health, replication and warnings in one "
         "view\n"
         "    why [<host>]                      - explain what is wrong, and the next step\n"
+        "    switchover [--now] [<host>]       - make the other master the writer\n"
         "    plan move_role <role> <host>      - dry run: show a move's steps and obstacles\n"
         "    plan lose [<host> [<host>]]       - show what would happen if hosts died now\n"
         "    plan lose --json [<host>...]      - the same, as JSON\n"
         "    drill [--kill|--fence] [--yes]    - test a switchover or failover, and measure it\n"
         "    drill --account <file> [--json]   - the same with this account, or as JSON\n"
         "    history [--last <n>] [--json]     - list switchovers and failovers\n"
+        "    history [--json] <number>         - tell one of them, from its cause on\n"
         "    promote <host>                    - show why <host> is not promoted\n"
         "    promote --accept-loss <host>      - make <host> the writer, accepting data loss\n"
         "    restart [--pause] <host>          - restart the server of <host>, after moving the "
@@ -299,15 +301,17 @@ TEST(TheHelp, OfACommandHasItsFormsItsOptionsAndAnExample)
     EXPECT_THAT(
         text,
         ::testing::StartsWith(
-            "    history [--last <n>] [--json]     - list switchovers and failovers\n\nLists "));
+            "    history [--last <n>] [--json]     - list switchovers and failovers\n"
+            "    history [--json] <number>         - tell one of them, from its cause "
+            "on\n\nLists "));
     EXPECT_THAT(
         text,
         ::testing::HasSubstr(
             "\nOptions:\n"
             "    --last <n>                        - list only the newest <n> moves\n"
             "    --json                            - print the answer as JSON\n"
-            "\nExample:\n"
-            "    mmm_control history --last 5\n"));
+            "\nExamples:\n"
+            "    mmm_control history --last 5\n    mmm_control history 12\n"));
 }
 
 TEST(TheHelp, ExplainsEveryOptionAndItsExamplesAreValid)
@@ -332,22 +336,26 @@ TEST(TheHelp, ExplainsEveryOptionAndItsExamplesAreValid)
 
 TEST(ATypo, GetsTheNearestCommand)
 {
-    using ::testing::StartsWith;
-    EXPECT_THAT(help_for_invalid("shwo"), StartsWith("Did you mean 'show'?\n    show  "));
-    EXPECT_THAT(help_for_invalid("move-role writer M2"), StartsWith("Did you mean 'move_role'?\n"));
-    EXPECT_THAT(help_for_invalid("hist"), StartsWith("Did you mean 'history'?\n"));
-    EXPECT_THAT(help_for_invalid("help stauts"), StartsWith("Did you mean 'status'?\n"));
+    using ::testing::EndsWith;
+    EXPECT_EQ(invalid_command_reply("shwo"), "Invalid command 'shwo'. Did you mean 'show'?");
     EXPECT_THAT(
-        help_for_invalid("set_ofline M1"),
-        StartsWith("Did you mean 'set_online' or 'set_offline'?\n"));
-    EXPECT_THAT(help_for_invalid("history 3"), StartsWith("Usage:\n    history [--last <n>] "));
+        invalid_command_reply("move-role writer M2"), EndsWith("Did you mean 'move_role'?"));
+    EXPECT_THAT(invalid_command_reply("hist"), EndsWith("Did you mean 'history'?"));
+    EXPECT_THAT(invalid_command_reply("switch"), EndsWith("Did you mean 'switchover'?"));
+    EXPECT_THAT(invalid_command_reply("help stauts"), EndsWith("Did you mean 'status'?"));
+    EXPECT_THAT(
+        invalid_command_reply("set_ofline M1"),
+        EndsWith("Did you mean 'set_online' or 'set_offline'?"));
+    EXPECT_THAT(
+        invalid_command_reply("history all"),
+        testing::HasSubstr("Usage:\n    history [--last <n>] "));
 }
 
 TEST(ATypo, GetsMmmsWholeListWhereMmmsTranscriptsHaveItOrNoCommandIsNear)
 {
     for (const auto* line :
          {"", "foo", "SHOW", "show extra", "set_online", "foo --help", "help foo"}) {
-        EXPECT_EQ(help_for_invalid(line), help_text()) << line;
+        EXPECT_THAT(invalid_command_reply(line), testing::EndsWith("'\n\n" + help_text()));
     }
 }
 

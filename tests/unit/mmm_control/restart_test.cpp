@@ -353,7 +353,8 @@ TEST_F(ARestart, SetsAHostOnlineThatWaitsForAnOperator)
     parameters()["auto_set_online"] = "0";
     state_after_start = "AWAITING_RECOVERY";
     auto& attributes = cluster.now.node("slave1").attributes;
-    attributes["mmm-reason-mysql"] = model::reason_text(model::HostReason::recovery, "an operator");
+    attributes["mmm-reason-mysql"] =
+        model::make_reason(model::HostReason::recovery, "an operator").text;
     attributes["mmm-since-mysql"] = "77";
     run("restart slave1");
     EXPECT_THAT(cluster.calls, Contains("write slave1 mmm-admin-mysql=online-77").Times(1));

@@ -11,12 +11,12 @@ mmm_unit_test(model_server_test
     ALONE server/error_log_test.cpp server/event_record_test.cpp server/version_rule_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
-    SOURCES history/move_history_test.cpp
+    SOURCES history/incident_test.cpp history/move_history_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_host_test
     SOURCES host/admin_order_test.cpp host/commit_wait_test.cpp host/disk_usage_test.cpp host/host_checks_test.cpp host/host_progress_test.cpp
         host/host_reason_test.cpp host/host_report_test.cpp host/host_state_property_test.cpp
-        host/beforehand_test.cpp host/operator_request_test.cpp host/unreached_server_test.cpp
+        host/beforehand_test.cpp host/check_schedule_test.cpp host/operator_request_test.cpp host/unreached_server_test.cpp
         host/client_tries_test.cpp host/client_troubles_test.cpp host/replica_lag_test.cpp host/backlog_watch_test.cpp host/slow_work_test.cpp
     ALONE host/host_state_test.cpp host/host_transitions_test.cpp host/host_verdict_test.cpp
         host/version_standing_test.cpp host/health_test.cpp

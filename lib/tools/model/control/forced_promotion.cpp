@@ -96,8 +96,8 @@ judge_forced_promotion(const ClusterStatus& status, const MmmView& roles, std::s
     if (auto refusal = refuse_host(*target)) {
         return *std::move(refusal);
     }
-    if (!target->refusal.empty()) {
-        return RefusedPromotion{std::string(host), target->refusal};
+    if (auto refusal = target->standing_refusal(roles.writer()); !refusal.empty()) {
+        return RefusedPromotion{std::string(host), std::move(refusal)};
     }
     if (const auto* refused = find_refused_promotion(status, roles, host)) {
         return RefusedPromotion{std::string(host), told_reason(*refused)};

@@ -124,10 +124,10 @@ refuse_maintenance(const MmmView& roles, const ClusterRole& role, const Host& ho
 }
 
 /// The old writer could not be closed, or the new one not opened.
-std::optional<std::string>
-refuse_without_access(const MmmView& roles, const ClusterRole& role, const Host& host)
+std::optional<std::string> refuse_without_access(
+    const MmmView& roles, const ClusterRole& role, const Host& host, bool may_kill)
 {
-    const auto* holder = roles.find_host(role.holder());
+    const auto* holder = may_kill ? nullptr : roles.find_host(role.holder());
     for (const auto* concerned : {&host, holder}) {
         if (concerned != nullptr && concerned->kept_out) {
             return cannot_move(
@@ -169,7 +169,8 @@ MoveDecision plan_exclusive(
     const MmmView& roles,
     const ClusterRole& role,
     const Host& host,
-    bool forced)
+    bool forced,
+    bool may_kill)
 {
     if (auto refusal = refuse_like_mmm(roles, role, host, forced)) {
         return *refusal;
@@ -181,7 +182,7 @@ MoveDecision plan_exclusive(
         return *refusal;
     }
     if (role.follows_promoted) {
-        if (auto refusal = refuse_without_access(roles, role, host)) {
+        if (auto refusal = refuse_without_access(roles, role, host, may_kill)) {
             return *refusal;
         }
         if (auto refusal = refuse_writer(status, roles, role, host)) {
@@ -310,7 +311,8 @@ MoveDecision plan_move(
     const MmmView& roles,
     std::string_view role,
     std::string_view host,
-    bool forced)
+    bool forced,
+    bool may_kill)
 {
     if (roles.mode == MonitorMode::passive) {
         return "ERROR: This command is not allowed in passive mode";
@@ -329,8 +331,9 @@ MoveDecision plan_move(
             roles.standby_of(),
             ", and has no writer. See: mmm_site promote");
     }
-    return wanted->exclusive || forced ? plan_exclusive(status, roles, *wanted, *target, forced)
-                                       : plan_balanced(status, *wanted, host);
+    return wanted->exclusive || forced
+               ? plan_exclusive(status, roles, *wanted, *target, forced, may_kill)
+               : plan_balanced(status, *wanted, host);
 }
 
 bool lacks_only_its_score(

@@ -42,13 +42,15 @@ std::vector<std::string> capable_hosts(const MmmView& roles, const ClusterRole& 
 
 /// MMM's tests in MMM's order, then what can be known beforehand of the cluster: quorum, and that
 /// the host has a positive promotion score. `forced` is "move_role --force": of the writer only,
-/// and only to a host whose replication is broken or behind.
+/// and only to a host whose replication is broken or behind. `may_kill`: also from a writer that
+/// keeps its agent out, whose server the demotion then kills.
 MoveDecision plan_move(
     const ClusterStatus& status,
     const MmmView& roles,
     std::string_view role,
     std::string_view host,
-    bool forced = false);
+    bool forced = false,
+    bool may_kill = false);
 
 /// Nothing but the host's promotion score speaks against the move, and the host names no cause. The
 /// score of a host that was just put right is back only with its next monitor.

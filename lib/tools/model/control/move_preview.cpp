@@ -137,7 +137,7 @@ std::vector<std::string> reports_of(const MoveSituation& situation, Trouble trou
     std::vector<std::string> reports;
     for (const auto& doubt : situation.doubts) {
         if (doubt.trouble == trouble && doubt.about.empty()) {
-            reports.push_back(cat(situation.candidate.name, ": ", doubt.text));
+            reports.push_back(cat(situation.candidate.name, ": ", doubt.text()));
         }
     }
     return reports;

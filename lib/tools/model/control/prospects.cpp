@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/host/host_state.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/server/version_rule.h"
 #include "lib/model/stored/stored_state.h"
 
@@ -275,10 +276,11 @@ private:
 
     [[nodiscard]] std::optional<Prospect> look_at_refusal() const
     {
-        return host_.refusal.empty()
+        const auto& refusal = host_.standing_refusal(roles_.writer());
+        return refusal.empty()
                    ? std::nullopt
                    : std::optional(impossible(
-                         cat("its promotion is refused: ", host_.refusal),
+                         cat("its promotion is refused: ", refusal),
                          cat("fix the cause, and the host is promoted automatically; or accept the "
                              "loss of any transactions that the host lacks: mmm_control promote "
                              "--accept-loss ",
@@ -480,6 +482,9 @@ std::string way_out_of_quarantine(const Host& host)
 
 std::string way_in(const Host& host)
 {
+    if (host.error() != 0) {
+        return step_for_error(host.error(), host.name);
+    }
     return cat(
         "fix the agent's database account, or its password in the credentials file, on ",
         host.name);

@@ -93,7 +93,8 @@ add_configuration(const ClusterConfiguration& configuration, bool has_source, St
 void add_status(
     const ClusterStatus& status, const std::vector<std::string>& lost, StoredValues& stored)
 {
-    for (const auto what : std::to_array<Stored>({"state", "reason", "unproven", "bystander"})) {
+    for (const auto what :
+         std::to_array<Stored>({"state", "reason", "why", "unproven", "bystander"})) {
         NameValues texts;
         for (const auto& node : status.nodes) {
             texts[node.name] = value_of(node.attributes, attribute_name(what, stored.resource));

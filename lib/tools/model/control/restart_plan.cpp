@@ -11,13 +11,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <utility>
 
 namespace mmm::model {
 
 namespace {
 
-constexpr std::array<std::string_view, 3> restart_phases{"stopping", "starting", "done"};
+constexpr std::array<std::string_view, 4> restart_phases{"stopping", "starting", "done", "failed"};
 constexpr std::int64_t restart_mark_seconds = 86400;
 
 /// One part of a host's report, as the host has written it last.
@@ -58,11 +59,6 @@ std::optional<std::string> cluster_against_restart(const RestartScene& scene)
     if (const auto busy = hosts_in_transfer(scene.view.status); !busy.empty()) {
         return cat("data is being copied on ", join(busy, " and "), ". Next: wait for mmm_clone");
     }
-    if (scene.roles.standby_of().empty() &&
-        std::ranges::none_of(
-            scene.roles.hosts, [](const Host& each) { return each.promoted && each.reachable; })) {
-        return "there is no writer. Next: mmm_control why";
-    }
     return std::nullopt;
 }
 
@@ -71,9 +67,10 @@ std::optional<std::string> host_against_restart(const RestartScene& scene, const
     if (host.maintenance) {
         return cat("it is in maintenance. Next: pcs node unmaintenance ", host.name);
     }
-    const bool serves = host.state == HostState::online ||
-                        host.state == HostState::replication_delay ||
-                        host.state == HostState::replication_fail;
+    const bool serves =
+        host.state == HostState::online || host.state == HostState::replication_delay ||
+        host.state == HostState::replication_fail ||
+        (host.state == HostState::awaiting_recovery && host.why() != HostReason::quarantine);
     if (!serves) {
         return cat("it is ", to_text(host.state), ". Next: mmm_control why ", host.name);
     }
@@ -95,6 +92,15 @@ std::optional<std::string> host_against_restart(const RestartScene& scene, const
 }
 
 } // namespace
+
+bool RestartMark::goes_well(std::int64_t now) const
+{
+    // A pause is for an upgrade and a reboot. The command waits this long for a start.
+    constexpr std::int64_t longest_pause = 3600;
+    constexpr std::int64_t longest_start = 600;
+    return (phase == Phase::stopping && std::abs(now - at) < longest_pause) ||
+           (phase == Phase::starting && std::abs(now - at) < longest_start);
+}
 
 std::string to_text(const RestartMark& mark)
 {
@@ -200,7 +206,7 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
             return successor.error().message;
         }
     }
-    if (able < 2 && scene.roles.standby_of().empty() && scene.roles.without_replica.waits()) {
+    if (able < 2 && !scene.roles.writer().empty() && scene.roles.without_replica.waits()) {
         return cat(
             "with durability=lossless commits would block during the restart, because no other "
             "semi-sync replica would acknowledge them. Next: bring a replica back, or temporarily: "
@@ -296,6 +302,10 @@ Comeback
 judge_comeback(const RestartScene& scene, const Host& host, const std::vector<FailedAction>& known)
 {
     using enum Comeback::State;
+    if (scene.lacks_writer() && host.running && is_judged(host.state) &&
+        host.state != HostState::hard_offline) {
+        return {online}; // it can get no further
+    }
     if (host.state == HostState::online) {
         return is_back(host) ? Comeback{online} : Comeback{waiting, "it has no promotion score"};
     }

@@ -21,10 +21,14 @@ namespace mmm::model {
 /// How far the restart of a host has got. It stands in a permanent attribute, so that the command
 /// can be typed again on any node, and so that our standby is told from an operator's.
 struct RestartMark {
-    enum class Phase { stopping, starting, done };
+    enum class Phase { stopping, starting, done, failed };
 
     Phase phase = Phase::stopping;
     std::int64_t at = 0; ///< seconds since the epoch
+
+    /// True while the host is away as planned, and not overdue. `now` is in seconds since the
+    /// epoch.
+    [[nodiscard]] bool goes_well(std::int64_t now) const;
 
     bool operator==(const RestartMark&) const = default;
 };
@@ -42,6 +46,11 @@ struct RestartScene {
     const ClusterView& view;
     const MmmView& roles;
     std::int64_t now = 0; ///< seconds since the epoch
+
+    [[nodiscard]] bool lacks_writer() const
+    {
+        return roles.standby_of().empty() && roles.writer().empty();
+    }
 };
 
 /// The mark that a command goes on from. One of a server that runs is forgotten after a day, and

@@ -16,9 +16,11 @@ void add_trouble(Review& at, const Host& host, Trouble trouble, std::string_view
 {
     const auto doubt = std::ranges::find(host.doubts, trouble, &Doubt::trouble);
     if (doubt != host.doubts.end()) {
-        const auto [cause, step] = cause_and_step(*doubt);
-        auto& found = at.add({host.name, cause, step});
-        found.shown = cat("host ", host.name, ": ", cause);
+        auto& found = at.add({host.name, doubt->cause, doubt->next});
+        found.shown = cat("host ", host.name, ": ", doubt->cause);
+        if (doubt->error != 0) {
+            found.error = {host.name, doubt->error, {host.name}, doubt->cause};
+        }
         found.headline = host.promoted && !headline.empty() ? at.writer_but(headline) : "";
     }
 }
@@ -125,15 +127,13 @@ void check_damage(Review& at, const Host& host)
 {
     const auto before = at.made.findings.size();
     add_trouble(at, host, Trouble::damage, "");
-    // The agent knows neither the role's name nor the best candidate.
-    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
-    if (at.made.findings.size() > before && host.promoted && role != at.roles.roles.end()) {
+    // The agent does not know the best candidate.
+    if (at.made.findings.size() > before && host.promoted) {
         const auto next = next_writer(at.view, at.roles);
-        at.made.findings.back().next =
-            cat(next.empty() ? "make another host the writer"
-                             : cat("mmm_control move_role ", role->name, " ", next),
-                ", check the disk, then mmm_clone ",
-                host.name);
+        at.made.findings.back().next = cat(
+            next.empty() ? "make another host the writer" : cat("mmm_control switchover ", next),
+            ", check the disk, then mmm_clone ",
+            host.name);
     }
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Risks to the data: the hosts' own warnings, comparisons and backups.
 #include "lib/base/encoded_field.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/findings/rule.h"
 
@@ -13,8 +14,18 @@ namespace {
 
 Finding& add_doubt(Review& at, const Host& host, const Doubt& doubt)
 {
-    const auto [cause, step] = cause_and_step(doubt);
-    return at.add({host.name, cause, step.empty() ? "mmm_control plan lose" : step});
+    const bool is_unchecked = doubt.trouble == Trouble::unchecked;
+    auto& found = at.add(
+        {host.name,
+         doubt.cause,
+         !doubt.next.empty() ? doubt.next
+         : doubt.error != 0  ? step_for_error(doubt.error, host.name)
+                             : "mmm_control plan lose",
+         is_unchecked ? std::vector{host.name} : std::vector<std::string>()});
+    if (is_unchecked && doubt.error != 0) {
+        found.error = {host.name, doubt.error, {host.name}, "some of its checks cannot run"};
+    }
+    return found;
 }
 
 /// Accounts and tables are replicated, so all hosts may warn of the same one.
@@ -37,40 +48,32 @@ void add_shared_doubt(Review& at, const Host& host, const Doubt& doubt)
 void check_gaps(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (doubt.is_gap) {
-            add_doubt(at, host, doubt).shown = cat("host ", host.name, ": ", doubt.text);
+        if (doubt.trouble == Trouble::gap) {
+            add_doubt(at, host, doubt).shown = cat("host ", host.name, ": ", doubt.text());
         }
     }
 }
 
-/// A firewall or an account stops many logins. Those to one server with one remedy are one finding.
 void check_logins(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (doubt.failed_login_to.empty()) {
+        if (doubt.trouble != Trouble::login) {
             continue;
         }
-        const auto told = cause_and_step(doubt);
-        const auto same = std::ranges::find_if(at.made.findings, [&](const Finding& each) {
-            return each.code == at.rule->code && each.is_problem() && each.next == told.second;
-        });
-        const auto* target = at.roles.find_host(doubt.failed_login_to);
+        const auto* target = at.roles.find_host(doubt.about);
         std::vector<std::string> because{"writer_unreachable"};
-        if (same != at.made.findings.end()) {
-            because.emplace_back(same->code);
-            if (const auto also = cat("; likewise from ", host.name);
-                same->host != host.name && !same->cause.ends_with(also)) {
-                same->cause += also;
-            }
-        } else if (
-            target != nullptr && (!target->running || target->state == HostState::hard_offline)) {
+        if (target != nullptr && (!target->running || target->state == HostState::hard_offline)) {
             because.push_back(target->name);
         }
-        at.add(
-            {host.name,
-             told.first,
-             told.second.empty() ? "mmm_control plan lose" : told.second,
-             because});
+        at.add({host.name,
+                doubt.cause,
+                doubt.next.empty() ? "mmm_control plan lose" : doubt.next,
+                because})
+            .error = {
+            doubt.about,
+            doubt.error,
+            {host.name},
+            cat("a failover needs new connections to ", doubt.about, ", and they fail")};
     }
 }
 
@@ -78,8 +81,8 @@ template<bool OfExpiry>
 void check_risks(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (!doubt.is_gap && doubt.failed_login_to.empty() && doubt.trouble == Trouble::none &&
-            doubt.is_expiry == OfExpiry) {
+        if (OfExpiry ? doubt.trouble == Trouble::expiry
+                     : doubt.trouble == Trouble::risk || doubt.trouble == Trouble::unchecked) {
             add_shared_doubt(at, host, doubt);
         }
     }

@@ -8,9 +8,11 @@
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/findings/ordered_work.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/same_error.h"
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace mmm::model {
 
@@ -97,6 +99,7 @@ Assessment assess(const Observation& seen, LocalTime local_time)
     }
     auto made = std::move(at.made);
     made.verdict = verdict_of(made.findings);
+    join_by_error(made.findings);
     excuse_ordered_work(seen, made);
     std::ranges::stable_sort(made.findings, std::greater<>(), [](const Finding& each) {
         return each.is_problem() ? std::pair{each.weight, true}
@@ -138,12 +141,15 @@ Finding& Review::add(Remark remark)
 {
     remark.cause = printable(remark.cause);
     remark.next = printable(remark.next);
-    const bool is_consequence = cause(remark.because, rule->weight) != nullptr;
-    if (is_consequence) {
-        remark.next.clear();
+    const auto* reason = cause(remark.because, rule->weight);
+    Finding added{std::move(remark), rule->code, rule->weight, host};
+    added.id = added.root = made.findings.size();
+    if (reason != nullptr) {
+        added.is_consequence = true;
+        added.root = reason->root;
+        added.next.clear();
     }
-    return made.findings.emplace_back(
-        Finding{std::move(remark), rule->code, rule->weight, host, is_consequence});
+    return made.findings.emplace_back(std::move(added));
 }
 
 Finding& Review::inform(Remark remark)
@@ -273,7 +279,17 @@ std::map<std::pair<std::string, std::string>, std::vector<Finding>> Assessment::
 
 std::vector<Finding> Assessment::about(std::string_view host) const
 {
-    auto wanted = findings;
+    std::vector<Finding> wanted;
+    for (const auto& each : findings) {
+        if (each.is_problem()) {
+            wanted.push_back(each);
+            std::ranges::copy_if(findings, std::back_inserter(wanted), [&](const Finding& other) {
+                return other.root == each.id && other.id != each.id;
+            });
+        } else if (std::ranges::count(wanted, each.id, &Finding::id) == 0) {
+            wanted.emplace_back(each).root = each.id;
+        }
+    }
     std::erase_if(wanted, [&](const Finding& each) {
         const bool is_own_line =
             each.subject == each.host || (each.subject == "readers" && !each.host.empty());

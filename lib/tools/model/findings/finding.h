@@ -57,6 +57,14 @@ StatusLevel level_of(Weight weight);
 /// Hooks hear of other findings at the second look. This one may be over by then.
 constexpr std::string_view automatic_rebuild = "automatic_rebuild";
 
+/// A server's answer that a finding quotes.
+struct QuotedError {
+    std::string server;
+    unsigned number = 0; ///< 0 if unknown
+    std::vector<std::string> witnesses = {};
+    std::string effect = {}; ///< the finding's cause without the server's words
+};
+
 struct Finding : Remark {
     std::string_view code = {};
     Weight weight = Weight::note;
@@ -65,6 +73,9 @@ struct Finding : Remark {
     std::string headline = {};   ///< its sentence in the verdict, if it has one
     std::string shown = {};      ///< its warning in "mmm_control show", if it has one
     bool is_ordered = false;     ///< it only says what an operator has ordered
+    std::optional<QuotedError> error = {};
+    std::size_t id = 0;
+    std::size_t root = 0; ///< the id of the finding from which it follows, otherwise its own
 
     [[nodiscard]] StatusLevel level() const
     {
@@ -84,6 +95,8 @@ struct Assessment {
     std::string failover_to;             ///< empty for nobody
     /// For how long writes would stop (TimeAway::about); empty unless they would come back.
     std::optional<std::chrono::milliseconds> failover_time;
+    /// True while planned work goes well, during which a failover may not work.
+    bool is_maintenance = false;
 
     [[nodiscard]] std::vector<Finding> problems() const;
     /// True if there are problems, and the worst are of a kind that a switchover shows for a
@@ -93,7 +106,8 @@ struct Assessment {
     /// The problems by code and host, which is how monitoring systems tell them apart.
     [[nodiscard]] std::map<std::pair<std::string, std::string>, std::vector<Finding>>
     grouped() const;
-    /// What "why" prints. With a host, the other hosts' own lines are left out.
+    /// What "why" prints: each cause, and then its effects. With a host, the other hosts' own lines
+    /// are left out.
     [[nodiscard]] std::vector<Finding> about(std::string_view host) const;
 };
 

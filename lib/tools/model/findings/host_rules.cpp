@@ -6,6 +6,7 @@
 #include "lib/model/following/repair.h"
 #include "lib/model/following/stopped_replicas.h"
 #include "lib/model/host/host_checks.h"
+#include "lib/model/server/error_causes.h"
 #include "lib/model/server/server_version.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
@@ -155,7 +156,13 @@ void check_automatic_rebuild(Review& at, const Host& host)
 
 void check_restart(Review& at, const Host& host)
 {
-    if (is_half_way(restart_mark_of(at.view, at.roles, host.name))) {
+    if (const auto mark = restart_mark_of(at.view, at.roles, host.name);
+        mark && mark->phase == RestartMark::Phase::failed) {
+        at.add(
+            {host.name,
+             "its restart has failed",
+             cat("remove the cause, then mmm_control restart ", host.name)});
+    } else if (is_half_way(mark)) {
         at.add(
             {host.name,
              "its restart has begun and is not finished",
@@ -210,9 +217,15 @@ void check_running(Review& at, const Host& host)
 void check_agents_login(Review& at, const Host& host)
 {
     if (host.kept_out) {
-        const auto* effect = "; the agent cannot make the server read-only for a switchover";
-        at.add({host.name, cat(host.reason, host.promoted ? effect : ""), way_in(host)}).shown =
-            cat("host ", host.name, " ", host.reason);
+        const auto* effect = "the agent cannot make the server read-only for a switchover";
+        auto& found = at.add(
+            {host.name, cat(host.reason, host.promoted ? cat("; ", effect) : ""), way_in(host)});
+        found.shown = cat("host ", host.name, " ", host.reason);
+        found.error = {
+            host.name,
+            host.error(),
+            {host.name},
+            host.promoted ? effect : "the agent cannot look after its server"};
     }
 }
 
@@ -241,6 +254,13 @@ std::string way_to_replicate(const Review& at, const Host& host)
         return cat(look, " names the cause");
     }
     const auto* own = facts_from(at, host.name);
+    for (const auto& other : at.seen.servers) {
+        if (own != nullptr && other.facts && other.name != host.name) {
+            if (auto same = same_identity({at.seen.server(host.name), &other})) {
+                return *std::move(same);
+            }
+        }
+    }
     const auto found = own != nullptr ? diagnose(*own) : Diagnosis();
     if (found.repair == Repair::apply_again || found.repair == Repair::fetch_again) {
         return cat(
@@ -373,9 +393,8 @@ void check_lag(Review& at, const Host& host)
                  : cat("wait until it has caught up: mmm_control checks ", host.name)});
         const auto lock = std::ranges::find(host.doubts, Trouble::applier_blocked, &Doubt::trouble);
         if (lock != host.doubts.end()) {
-            const auto [cause, step] = cause_and_step(*lock);
-            found.cause += cat(", since ", cause);
-            found.next = step;
+            found.cause += cat(", since ", lock->cause);
+            found.next = lock->next.empty() ? found.next : lock->next;
         }
     }
 }
@@ -411,10 +430,12 @@ void check_answer(Review& at, const Host& host)
         auto& found = at.add(
             {host.name,
              cat("the server could not be queried: ", server->error),
-             cat("mmm_control checks ", host.name),
+             server->denied ? step_for_error(server->error_number, host.name)
+                            : cat("mmm_control checks ", host.name),
              host.kept_out || host.state != HostState::online || !causes_on_disk(at, host).empty()
                  ? std::vector{host.name}
                  : std::vector<std::string>{"writer_unreachable"}});
+        found.error = {host.name, server->error_number, {}, "the server could not be queried"};
         found.headline = host.promoted ? at.writer_but("its server could not be queried") : "";
     }
 }
@@ -426,13 +447,12 @@ void check_eligible(Review& at, const Host& host)
         at.cause({"database_disabled"}) != nullptr) {
         return;
     }
-    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
     if (const auto writer = at.roles.writer(); !writer.empty()) {
         found->cause +=
             cat(", but ", writer, " is the writer and keeps the role while it is healthy");
-        if (role != at.roles.roles.end() && is_unexplained(at, host)) {
-            found->next =
-                cat("mmm_control move_role ", role->name, " ", host.name, " switches over");
+        if (std::ranges::any_of(at.roles.roles, &ClusterRole::follows_promoted) &&
+            is_unexplained(at, host)) {
+            found->next = cat("mmm_control switchover ", host.name, " makes it the writer");
         }
     }
     at.add(*found);

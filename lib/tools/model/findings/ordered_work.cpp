@@ -7,16 +7,10 @@
 #include "lib/tools/model/control/restart_plan.h"
 
 #include <algorithm>
-#include <cstdlib>
 
 namespace mmm::model {
 
 namespace {
-
-/// As long as "mmm_control restart" waits for a stop or a start.
-constexpr std::int64_t restart_overdue_seconds = 600;
-/// The command starts a stopped server at once, unless it is paused or was ended.
-constexpr std::int64_t restart_paused_seconds = 30;
 
 bool has_failed_action(const Observation& seen, const std::string& host)
 {
@@ -28,14 +22,12 @@ bool has_failed_action(const Observation& seen, const std::string& host)
 bool is_being_restarted(const Observation& seen, const Host& host)
 {
     const auto mark = restart_mark_of(seen.cluster, seen.roles, host.name);
-    if (!mark || !is_half_way(mark) || host.promoted || has_failed_action(seen, host.name) ||
-        host.why() == HostReason::failed_applier) {
-        return false;
-    }
-    const bool is_paused =
-        mark->phase == RestartMark::Phase::stopping && !host.running &&
-        seen.taken_at - std::max(mark->at, host.down_since.value_or(0)) > restart_paused_seconds;
-    return !is_paused && std::abs(seen.taken_at - mark->at) < restart_overdue_seconds;
+    // Pacemaker forgets a failed start after some seconds.
+    const bool has_failed_start = mark && mark->phase == RestartMark::Phase::starting &&
+                                  host.progress &&
+                                  host.progress->work == HostProgress::Work::pausing;
+    return mark && mark->goes_well(seen.taken_at) && !host.promoted && !has_failed_start &&
+           !has_failed_action(seen, host.name) && host.why() != HostReason::failed_applier;
 }
 
 /// By the servers' own word. Pacemaker shows no writer while the old one serves until the candidate
@@ -62,7 +54,7 @@ void excuse_host(Assessment& made, const std::string& host)
         const bool is_of_host = each.host == host || each.code.starts_with("failover") ||
                                 each.code == "address_down" || each.code == "one_copy";
         if (is_of_host && each.weight < Weight::critical &&
-            (each.is_ordered || comes_with_planned_work(each))) {
+            (each.is_ordered || comes_with_planned_work(each) || each.code == "host_offline")) {
             // What another problem does to a failover is still reported with that problem.
             each.weight = Weight::note;
         }
@@ -86,6 +78,7 @@ void excuse_switchover(const Observation& seen, Assessment& made)
     }
     if (std::ranges::count(made.findings, Weight::critical, &Finding::weight) == 0) {
         made.verdict = cat(writer->name, " is the writer. A switchover to ", next, " is running.");
+        made.is_maintenance = true;
     }
 }
 
@@ -136,6 +129,7 @@ void excuse_ordered_work(const Observation& seen, Assessment& made)
         if (is_being_restarted(seen, host)) {
             excuse_host(made, host.name);
             made.verdict += cat(" ", host.name, " is being restarted.");
+            made.is_maintenance = true;
         }
     }
     for (auto& each : made.findings) {

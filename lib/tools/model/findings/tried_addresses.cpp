@@ -3,6 +3,7 @@
 #include "lib/tools/model/findings/tried_addresses.h"
 
 #include "lib/base/cat.h"
+#include "lib/model/server/error_causes.h"
 
 #include <algorithm>
 
@@ -22,6 +23,7 @@ const Doubt* find_doubt(const Host& host, Trouble trouble, std::string_view abou
 struct Complaint {
     std::vector<std::string> hosts = {};
     std::string words = {};
+    unsigned error = 0;
 
     [[nodiscard]] std::string with_hosts() const
     {
@@ -34,11 +36,30 @@ Complaint complaint_of(const Review& at, Trouble trouble, std::string_view about
     Complaint complaint;
     for (const auto& host : at.roles.hosts) {
         if (const auto* doubt = find_doubt(host, trouble, about)) {
-            complaint.words = complaint.hosts.empty() ? doubt->text : complaint.words;
+            if (complaint.hosts.empty()) {
+                complaint = {{}, doubt->cause, doubt->error};
+            }
             complaint.hosts.push_back(host.name);
         }
     }
     return complaint;
+}
+
+/// `about` is a host, or a floating address that leads to one.
+QuotedError error_at(
+    const Review& at, const std::string& about, unsigned number, std::vector<std::string> witnesses)
+{
+    auto server = about;
+    for (const auto& role : at.roles.roles) {
+        for (const auto& each : role.addresses) {
+            server = each.address == about && !each.hosts.empty() ? each.hosts.front() : server;
+        }
+    }
+    return {
+        server,
+        number,
+        std::move(witnesses),
+        cat("an address on ", server, " does not serve new clients")};
 }
 
 /// A try only shows that clients are not served. Whatever else is critical says why.
@@ -65,18 +86,16 @@ bool fails_for_all(const Review& at, const Host& writer)
 /// Nothing is moved without an order: a DBA may have stopped the writes on purpose.
 std::string way_to_another_writer(const Review& at, const Host& writer)
 {
-    const auto role = std::ranges::find_if(at.roles.roles, &ClusterRole::follows_promoted);
     const auto next = next_writer(at.view, at.roles);
-    if (next.empty() || role == at.roles.roles.end()) {
+    if (next.empty()) {
         return "";
     }
     // A server that does not let the agent in cannot be made read-only.
-    return writer.kept_out
-               ? cat(", or have the server killed for a failover: pcs node standby ", writer.name)
-               : cat(", or if only that host has the cause: mmm_control move_role ",
-                     role->name,
-                     " ",
-                     next);
+    if (writer.kept_out) {
+        return cat(
+            ", or have the server killed for a failover: mmm_control switchover --now ", next);
+    }
+    return cat(", or if only that host has the cause: mmm_control switchover ", next);
 }
 
 /// Returns true if it has added a finding.
@@ -88,7 +107,7 @@ bool add_strays(Review& at, const ClusterRole& role)
             const auto* doubt = find_doubt(host, Trouble::stray, address.address);
             if (doubt != nullptr && !contains(address.hosts, host.name)) {
                 at.add({host.name,
-                        doubt->text,
+                        doubt->cause,
                         cat("stop what has added it (keepalived, a script, the network's "
                             "configuration), then pcs resource refresh ",
                             role.resource)})
@@ -109,14 +128,18 @@ void add_refusal_of_clients(Review& at, const Host& writer)
     if (refusal.hosts.empty()) {
         return;
     }
+    constexpr const char* effect = "new clients cannot write";
+    // Only the application's try tells of an account.
     auto& found = at.add(
         {writer.name,
-         cat("new clients cannot write: ", refusal.with_hosts()),
-         cat("mend that on ", writer.name, way_to_another_writer(at, writer)),
+         cat(effect, ": ", refusal.words),
+         step_for_error(refusal.error, writer.name, "/etc/mmm-ha/client.cnf") +
+             way_to_another_writer(at, writer),
          critical_codes(at)});
+    found.error = {writer.name, refusal.error, refusal.hosts, effect};
     if (!found.is_consequence) {
-        found.headline = at.writer_but("new clients cannot write");
-        found.shown = cat("host ", writer.name, ": ", found.cause);
+        found.headline = at.writer_but(effect);
+        found.shown = cat("host ", writer.name, ": ", effect, ": ", refusal.with_hosts());
     }
 }
 
@@ -155,11 +178,12 @@ void add_troubles_of_other_addresses(Review& at)
         auto because = critical_codes(at);
         because.insert(because.end(), {"host_offline", "server_down", "login_fails"});
         if (!silence.hosts.empty()) {
-            at.add(
-                {subject,
-                 cat("an address does not serve new clients: ", silence.with_hosts()),
-                 "check the network and the firewalls, and whether another machine has the address",
-                 because});
+            at.add({subject,
+                    cat("an address does not serve new clients: ", silence.words),
+                    "check the network and the firewalls, and whether another machine has the "
+                    "address",
+                    because})
+                .error = error_at(at, about, silence.error, silence.hosts);
         }
     };
     if (const auto* writer = at.roles.find_host(at.roles.writer());
@@ -182,8 +206,10 @@ void add_remarks(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
         if (doubt.trouble == Trouble::remark && host.running) {
-            const auto [cause, step] = cause_and_step(doubt);
-            at.inform({host.name, cause, step});
+            auto& found = at.inform({host.name, doubt.cause, doubt.next});
+            if (is_of_server(cause_of_error(doubt.error))) {
+                found.error = error_at(at, doubt.about, doubt.error, {host.name});
+            }
         }
     }
 }

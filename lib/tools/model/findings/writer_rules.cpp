@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether clients can write, and whether they could after the loss of the writer.
+#include "lib/base/foreign_text.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/control/cut_over.h"
 #include "lib/tools/model/control/left_behind.h"
@@ -110,7 +111,8 @@ Remark why_no_writer(const Review& at)
     }
     for (const auto& each : at.view.status.instances) {
         const bool rises = each.role == InstanceRole::promoting;
-        if (each.id == at.roles.database && (rises || each.role == InstanceRole::demoting)) {
+        if (each.id == at.roles.database && at.cause({"promotion_refused"}) == nullptr &&
+            (rises || each.role == InstanceRole::demoting)) {
             const auto* action = rises ? " is being promoted now" : " is being demoted now";
             return {
                 "writer",
@@ -237,7 +239,7 @@ void check_commits(Review& at, const Host& host)
         return;
     }
     const auto reason =
-        wait ? reason_text(HostReason::stuck_commits, describe(*wait)) : host.reason;
+        wait ? make_reason(HostReason::stuck_commits, describe(*wait)).text : host.reason;
     const auto since = wait ? cat("; they have waited since ", at.local_time(wait->since)) : "";
     auto& found = at.add(
         {"writer",
@@ -417,8 +419,13 @@ void add_objections(Review& at, Outcome outcome, const std::string& headline)
                                : "";
         auto because = each.because;
         because.insert(because.end(), {"writer_unreachable", "writer_address"});
-        at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, because})
-            .headline = headline;
+        auto& found =
+            at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, because});
+        found.headline = headline;
+        if (forecast.proof == ProofForecast::refused && each.subject == forecast.writer &&
+            !found.is_consequence) {
+            found.cause += printable(cat(": ", join(forecast.proof_reasons, "; ")));
+        }
     }
     if (at.cause({std::string(at.rule->code)}, Weight::unknown) == nullptr) {
         causes.emplace_back("servers_not_queried");

@@ -164,11 +164,11 @@ void warn_of_failed_logins(LossCase& at)
 {
     for (const auto& host : at.now.roles.hosts) {
         for (const auto& doubt : host.doubts) {
-            const auto& to = doubt.failed_login_to;
+            const auto to = doubt.trouble == Trouble::login ? doubt.about : "";
             const bool is_needed = to == at.forecast.writer || (host.name == at.forecast.writer &&
                                                                 !to.empty() && !at.is_lost(to));
             if (at.is_takeover() && at.survives(host) && is_needed) {
-                at.warn(host.name, doubt.text);
+                at.warn(host.name, doubt.text());
             }
         }
     }

@@ -231,11 +231,10 @@ void foresee_clients(LossCase& at)
 {
     const auto* next = at.now.roles.find_host(at.forecast.writer);
     for (const auto& doubt : next == nullptr ? std::vector<Doubt>() : next->doubts) {
-        const auto [cause, step] = cause_and_step(doubt);
         if (doubt.trouble == Trouble::unfit) {
-            at.object(Outcome::stops, next->name, cause, step);
+            at.object(Outcome::stops, next->name, doubt.cause, doubt.next);
         } else if (doubt.trouble == Trouble::remark && doubt.about.empty()) {
-            at.warn(next->name, cause, step);
+            at.warn(next->name, doubt.cause, doubt.next);
         }
     }
 }

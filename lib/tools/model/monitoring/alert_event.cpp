@@ -147,13 +147,13 @@ std::vector<Notification> risk_notifications(
 {
     std::vector<Notification> news;
     for (const auto& doubt : published) {
-        if ((doubt.is_expiry || !doubt.failed_login_to.empty()) &&
+        if ((doubt.trouble == Trouble::expiry || doubt.trouble == Trouble::login) &&
             std::ranges::count(told, doubt) == 0) {
             auto& one = news.emplace_back();
             one.kind = Notification::Kind::failover_at_risk;
             one.resource = subject.resource;
             one.host = host;
-            one.reason = doubt.text;
+            one.reason = doubt.text();
         }
     }
     return news;

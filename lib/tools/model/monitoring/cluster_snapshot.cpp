@@ -43,7 +43,7 @@ void add_host(ClusterSnapshot& snapshot, const Host& host)
         snapshot.commit_wait_seconds =
             std::max<std::int64_t>(snapshot.taken_at - host.commit_wait->since, 1);
         snapshot.commit_wait_cause =
-            reason_text(HostReason::stuck_commits, describe(*host.commit_wait));
+            make_reason(HostReason::stuck_commits, describe(*host.commit_wait)).text;
     }
     snapshot.hosts.push_back(std::move(seen));
 }
@@ -51,9 +51,14 @@ void add_host(ClusterSnapshot& snapshot, const Host& host)
 void add_history(ClusterSnapshot& snapshot, const std::vector<HistoryEntry>& history)
 {
     auto& totals = snapshot.totals;
+    std::uint64_t left_out = 0;
     for (const auto& entry : history) {
         if (const auto* move = std::get_if<MoveEntry>(&entry)) {
-            totals.moves = std::max(totals.moves, move->number);
+            if (move->has_changed_nothing()) {
+                ++left_out;
+                continue;
+            }
+            totals.moves = std::max(totals.moves, move->number - std::min(move->number, left_out));
             snapshot.moves.push_back(*move);
         } else if (const auto* loss = std::get_if<LossEntry>(&entry)) {
             const bool back = loss->fate == LossEntry::Fate::rolled_back;

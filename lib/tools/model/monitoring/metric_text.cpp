@@ -137,6 +137,14 @@ const std::array node_metrics{
             }
         }},
     Metric{
+        "mmm_maintenance",
+        "",
+        "1 while mmm_control status says MAINTENANCE: a switchover or a restart is running, and "
+        "goes well.",
+        [](const Snapshot& seen, Samples& out) {
+            out.add({}, seen.assessment.is_maintenance && seen.assessment.level == StatusLevel::ok);
+        }},
+    Metric{
         "mmm_finding",
         "code, level, host",
         "How many problems of this code mmm_control status lists; no sample for none.",
@@ -285,13 +293,14 @@ const std::array host_metrics{
         "Number of the host's warnings about possible data loss; kind gap means that the next "
         "promotion could not verify that the new writer has all committed transactions.",
         [](const SnapshotHost& each, Samples& out) {
-            const auto& doubts = each.host.doubts;
-            const auto gaps = std::ranges::count_if(doubts, &Doubt::is_gap);
+            const auto count = [&](auto... kinds) {
+                return (std::ranges::count(each.host.doubts, kinds, &Doubt::trouble) + ...);
+            };
             if (each.host.running) {
-                out.add({{"kind", "gap"}}, gaps);
+                out.add({{"kind", "gap"}}, count(Trouble::gap));
                 out.add(
                     {{"kind", "risk"}},
-                    std::ranges::count(doubts, Trouble::none, &Doubt::trouble) - gaps);
+                    count(Trouble::risk, Trouble::expiry, Trouble::login, Trouble::unchecked));
             }
         }},
     Metric{
@@ -300,9 +309,7 @@ const std::array host_metrics{
         "How many of the logins that a failover needs have failed from this host.",
         [](const SnapshotHost& each, Samples& out) {
             if (each.host.running) {
-                out.add({}, std::ranges::count_if(each.host.doubts, [](const Doubt& doubt) {
-                            return !doubt.failed_login_to.empty();
-                        }));
+                out.add({}, std::ranges::count(each.host.doubts, Trouble::login, &Doubt::trouble));
             }
         }},
     Metric{

@@ -136,6 +136,7 @@ std::string status_json(const StatusView& view)
          {"to", Json::text_or_null(judged.failover_to)},
          {"without_writes_ms", judged.failover_time ? judged.failover_time->count() : Json()}});
     return Json::object({{"level", to_text(judged.level)},
+                         {"maintenance", judged.is_maintenance},
                          {"verdict", judged.verdict},
                          {"taken_at", seen.taken_at},
                          {"reachable", seen.reachable},

@@ -15,10 +15,12 @@ namespace mmm::model {
 
 namespace {
 
-std::string_view heading(StatusLevel level)
+std::string_view heading(const Assessment& judged)
 {
     constexpr std::array<std::string_view, 4> words{"OK", "UNKNOWN", "WARNING", "CRITICAL"};
-    return words.at(static_cast<std::size_t>(level));
+    return judged.is_maintenance && judged.level == StatusLevel::ok
+               ? "MAINTENANCE"
+               : words.at(static_cast<std::size_t>(judged.level));
 }
 
 class StatusPrinter {
@@ -32,7 +34,7 @@ public:
     {
         const auto& judged = view.seen.assessment;
         const auto warnings = judged.problems();
-        add_paragraph(cat(heading(judged.level), ":"), judged.verdict, colour_of(judged.level), 2);
+        add_paragraph(cat(heading(judged), ":"), judged.verdict, colour_of(judged.level), 2);
         if (!view.rows.empty()) {
             lines_.emplace_back();
             add_table(view.rows);
@@ -195,7 +197,7 @@ std::string status_text(const StatusView& view, const StatusStyle& style)
 std::pair<std::string, int> check_result(const Assessment& judged)
 {
     const auto problems = judged.problems();
-    auto line = cat("MMM ", heading(judged.level), " - ", judged.verdict);
+    auto line = cat("MMM ", heading(judged), " - ", judged.verdict);
     if (!problems.empty()) {
         line += cat(" ", printable(to_text(problems.front())));
         line += problems.size() > 1 ? cat(" (and ", problems.size() - 1, " more)") : "";

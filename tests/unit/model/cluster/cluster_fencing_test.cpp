@@ -119,7 +119,7 @@ TEST(TimingOfACluster, OnlyALongAndRecentStallIsADoubt)
     EXPECT_FALSE(doubt_of_stalls({{0, 2000ms}}, 3500ms, 1000));
     EXPECT_FALSE(doubt_of_stalls({{0, 2700ms}}, 3500ms, 86400000));
     EXPECT_THAT(
-        doubt_of_stalls({{0, 2700ms}, {5, 900ms}}, 3500ms, 1000).value().text,
+        doubt_of_stalls({{0, 2700ms}, {5, 900ms}}, 3500ms, 1000).value().text(),
         HasSubstr("max_silence 6"));
 }
 

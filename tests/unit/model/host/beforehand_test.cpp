@@ -9,34 +9,66 @@
 namespace mmm::model {
 namespace {
 
+/// How often the login is tried within a day in which nothing changes.
+int tries_in_a_day(unsigned number, bool sees_changes)
+{
+    RefusedLogin last{{Errc::access_denied, "", number}, "at 1", 0, 1};
+    for (std::int64_t now_ms = 0; now_ms < 86400000; now_ms += 1000) {
+        if (may_try_again(last, "at 1", sees_changes, now_ms)) {
+            last.at_ms = now_ms;
+            ++last.count;
+        }
+    }
+    return last.count;
+}
+
 TEST(AWrongPassword, IsTriedAgainOnlyAfterAChange)
 {
-    const FailedLogin login{
-        "M2", "mmm_replication", failure_of_login(1045, nullptr), "Access denied", "100 200"};
-
-    EXPECT_FALSE(may_try_again(login, "100 200"));
-    EXPECT_TRUE(may_try_again(login, "101 200"));
+    EXPECT_EQ(tries_in_a_day(1045, true), 1);
+    EXPECT_TRUE(may_try_again({{Errc::access_denied, "", 1045}, "at 1", 0, 1}, "at 2", true, 0));
 }
 
-TEST(AnExpiredPassword, IsReportedAtOnceAndTriedAgain)
+TEST(AWrongPassword, IsTriedMoreAndMoreRarelyWhereChangesCannotBeSeen)
 {
-    const FailedLogin login{
-        "M2", "mmm_replication", failure_of_login(1862, nullptr), "expired; a=b%", "1"};
-    const auto doubts = parse_doubts(encode_doubts(doubts_of_logins({login}, "file")));
+    EXPECT_EQ(tries_in_a_day(1045, false), 142);
+}
 
-    EXPECT_TRUE(may_try_again(login, "1"));
+TEST(AFailedHandshake, IsTriedOnceMore)
+{
+    EXPECT_EQ(tries_in_a_day(2026, true), 2);
+}
+
+TEST(AnExpiredPassword, IsTriedEveryTenSeconds)
+{
+    EXPECT_EQ(tries_in_a_day(1862, true), 8640);
+}
+
+TEST(AServerThatIsFullOrSilent, RefusesNoLogin)
+{
+    for (const unsigned number : {0U, 1040U, 1135U, 2002U, 2013U, 31337U}) {
+        EXPECT_FALSE(is_refusal_of_login({Errc::internal, "", number})) << number;
+    }
+}
+
+TEST(ADoubt, KeepsItsPartsWhateverItsWordsAre)
+{
+    const std::vector doubts{
+        doubt_of_login(
+            "M2", "mmm_replication", {Errc::access_denied, "expired; a=b%", 1862}, "file"),
+        Doubt{Trouble::gap, "one; two"}};
+    EXPECT_EQ(parse_doubts(encode_doubts(doubts)), doubts);
     EXPECT_NE(find_failed_login(doubts, "M2"), nullptr);
     EXPECT_EQ(find_failed_login(doubts, "M1"), nullptr);
-    EXPECT_EQ(parse_logins(encode_logins({login, login})), (std::vector{login, login}));
 }
 
-TEST(AHostThatDoesNotAnswer, IsReportedTheSecondTime)
+TEST(ADoubt, OfTheReleasedVersionIsReadWhole)
 {
-    FailedLogin login{"M2", "mmm_agent", failure_of_login(2002, nullptr), "timed out", ""};
-    EXPECT_TRUE(doubts_of_logins({login}, "file").empty());
-
-    login.failure = failure_of_login(2002, &login);
-    EXPECT_EQ(doubts_of_logins({login}, "file").size(), 1U);
+    EXPECT_EQ(
+        parse_doubts("gap=filters;login:M2=denied;unheard=new"),
+        (std::vector<Doubt>{
+            {Trouble::gap, "filters"},
+            {Trouble::login, "denied", {}, "M2"},
+            {Trouble::risk, "new"}}));
 }
 
 TEST(ADateOfExpiry, IsNamedFourteenDaysAhead)
@@ -48,9 +80,9 @@ TEST(ADateOfExpiry, IsNamedFourteenDaysAhead)
 
     EXPECT_TRUE(doubts_of_expiries(dates, *end - fortnight - 1).empty());
     EXPECT_THAT(
-        doubts_of_expiries(dates, *end - fortnight).at(0).text,
+        doubts_of_expiries(dates, *end - fortnight).at(0).cause,
         testing::HasSubstr("expires on 2028-03-01"));
-    EXPECT_THAT(doubts_of_expiries(dates, *end).at(0).text, testing::HasSubstr("has expired"));
+    EXPECT_THAT(doubts_of_expiries(dates, *end).at(0).cause, testing::HasSubstr("has expired"));
     EXPECT_EQ(parse_expiries(encode_expiries(dates)), dates);
     EXPECT_FALSE(parse_certificate_time("Feb 30 12:00:05 2028 GMT"));
     EXPECT_FALSE(parse_certificate_time(""));

@@ -13,9 +13,9 @@ namespace {
 using TriedAs = JudgedTry::Kind;
 using testing::HasSubstr;
 
-ClientTry failed_with(unsigned number, ClientTry::End end = ClientTry::End::failed)
+ClientTry failed_with(unsigned number, Errc code = Errc::query_failed)
 {
-    return {.end = end, .error_number = number, .error = "the server's words"};
+    return {.error = Error{code, "the server's words", number}};
 }
 
 TEST(ATryAtTheWriter, CountsWithAnyErrorThatConcernsEverybody)
@@ -29,7 +29,7 @@ TEST(ATryAtTheWriter, CountsWithAnyErrorThatConcernsEverybody)
 
 TEST(ATryAtTheWriter, LeavesTheAgentsAccountAndAClosedPortToTheirOwnChecks)
 {
-    for (const auto end : {ClientTry::End::denied, ClientTry::End::no_connection}) {
+    for (const auto end : {Errc::access_denied, Errc::unreachable}) {
         EXPECT_EQ(judge_try_at_writer(failed_with(1045, end)).kind, TriedAs::undecided);
     }
 }
@@ -40,7 +40,7 @@ TEST(ATryAtAnAddress, NeedsTheRightServer)
     EXPECT_EQ(judge_try(answer, "2").kind, TriedAs::served);
     EXPECT_EQ(judge_try(answer, "").kind, TriedAs::served);
     EXPECT_EQ(judge_try(answer, "1").words, "old-primary (server_id 2)");
-    EXPECT_EQ(judge_try(failed_with(1045, ClientTry::End::denied), "1").kind, TriedAs::failed);
+    EXPECT_EQ(judge_try(failed_with(1045, Errc::access_denied), "1").kind, TriedAs::failed);
 }
 
 TEST(FailedTries, CountOnlyWhenTheyLastAndKeepTheirFirstWords)
@@ -68,17 +68,11 @@ TEST(TwoServersThatTakeTurns, GiveOneLastingVerdict)
     EXPECT_FALSE(history.lasting_failure());
 }
 
-TEST(AWrongPassword, IsTriedMoreAndMoreRarely)
+TEST(ATryThatFailsForAReasonOfItsOwn, SaysNothingAboutClients)
 {
-    TryHistory history;
-    int tries = 0;
-    for (std::int64_t now_ms = 0; now_ms < 3600000; now_ms += 1000) {
-        if (history.is_due(now_ms)) {
-            history.add({TriedAs::failed, 1045}, now_ms, true);
-            ++tries;
-        }
-    }
-    EXPECT_EQ(tries, 12);
+    auto tried = failed_with(1146);
+    tried.is_own_fault = true;
+    EXPECT_EQ(judge_try_at_writer(tried).kind, TriedAs::served);
 }
 
 TEST(WhatHasNeverWorked, IsNoAlarmOfClients)
@@ -92,7 +86,7 @@ TEST(WhatHasNeverWorked, IsNoAlarmOfClients)
     EXPECT_EQ(trouble(TryTarget::writers_address, true), Trouble::unserved);
     EXPECT_EQ(trouble(TryTarget::writers_address, false), Trouble::remark);
     EXPECT_EQ(trouble(TryTarget::application, true), Trouble::refused);
-    EXPECT_EQ(trouble(TryTarget::application, false), Trouble::none) << "a warning: not checked";
+    EXPECT_EQ(trouble(TryTarget::application, false), Trouble::unchecked);
     EXPECT_EQ(trouble(TryTarget::candidate, false), Trouble::unfit);
 }
 
@@ -113,7 +107,7 @@ TEST(TheCandidate, NeedsTheAccountsThatAreInUse)
     const auto doubts = doubts_of_ways_in(seen);
     ASSERT_EQ(doubts.size(), 1U);
     EXPECT_EQ(doubts.front().trouble, Trouble::unfit);
-    EXPECT_THAT(doubts.front().text, HasSubstr("shop@%"));
+    EXPECT_THAT(doubts.front().cause, HasSubstr("shop@%"));
     seen.writer.connected = {"mmm_agent", "root"};
     EXPECT_TRUE(doubts_of_ways_in(seen).empty());
 }

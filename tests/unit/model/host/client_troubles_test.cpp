@@ -10,16 +10,17 @@ namespace mmm::model {
 namespace {
 
 /// As another host reads it.
-Trouble trouble_in(const std::vector<Doubt>& doubts)
+std::optional<Trouble> trouble_in(const std::vector<Doubt>& doubts)
 {
-    return doubts.empty() ? Trouble::none : parse_doubts(encode_doubts(doubts)).front().trouble;
+    return doubts.empty() ? std::nullopt
+                          : std::optional(parse_doubts(encode_doubts(doubts)).front().trouble);
 }
 
 TEST(Connections, AreAWarningBeforeTheyRunOut)
 {
     ClientTroubles troubles;
     EXPECT_EQ(
-        trouble_in(troubles.judge({.connected = 89, .limit = 100, .refused = 7})), Trouble::none);
+        trouble_in(troubles.judge({.connected = 89, .limit = 100, .refused = 7})), std::nullopt);
     EXPECT_EQ(
         trouble_in(troubles.judge({.connected = 90, .limit = 100, .refused = 7})),
         Trouble::few_connections);
@@ -27,7 +28,7 @@ TEST(Connections, AreAWarningBeforeTheyRunOut)
         trouble_in(troubles.judge(
             {.connected = 98, .limit = 100, .refused = 8, .most_connected = "app@web"})),
         Trouble::no_connections);
-    EXPECT_THAT(troubles.of_full_server().text, testing::HasSubstr("app@web holds the most"));
+    EXPECT_THAT(troubles.of_full_server().text(), testing::HasSubstr("app@web holds the most"));
 }
 
 TEST(Inserts, FailIfNeitherLoggedNorPendingInTwoLooks)
@@ -39,14 +40,14 @@ TEST(Inserts, FailIfNeitherLoggedNorPendingInTwoLooks)
         look.rollbacks += 10;
         return trouble_in(troubles.judge(look));
     };
-    EXPECT_EQ(after_inserts(), Trouble::none);
-    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), std::nullopt);
+    EXPECT_EQ(after_inserts(), std::nullopt);
     EXPECT_EQ(after_inserts(), Trouble::failing);
     ++look.logged;
-    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), std::nullopt);
     look.has_uncommitted_changes = true;
-    EXPECT_EQ(after_inserts(), Trouble::none);
-    EXPECT_EQ(after_inserts(), Trouble::none);
+    EXPECT_EQ(after_inserts(), std::nullopt);
+    EXPECT_EQ(after_inserts(), std::nullopt);
 }
 
 TEST(Inserts, ThatChangeNothingHaveNotFailed)
@@ -57,7 +58,7 @@ TEST(Inserts, ThatChangeNothingHaveNotFailed)
         look.inserts += 100;
         look.rollbacks += 200;
         look.wanted_rollbacks += 100;
-        EXPECT_EQ(trouble_in(troubles.judge(look)), Trouble::none);
+        EXPECT_EQ(trouble_in(troubles.judge(look)), std::nullopt);
     }
 }
 

@@ -223,9 +223,9 @@ TEST(AnyLook, GivesAReasonExactlyWhenTheHostIsNotOnlineOrFrozen)
         const bool frozen =
             seen.elsewhere == Elsewhere::nobody && after.memory.checks.failed("ping");
         if (!frozen) {
-            EXPECT_EQ(after.reason.empty(), after.state() == online) << after.reason;
+            EXPECT_EQ(after.reason.text.empty(), after.state() == online) << after.reason.text;
         }
-        EXPECT_EQ(after.reason.find('\n'), std::string::npos);
+        EXPECT_EQ(after.reason.text.find('\n'), std::string::npos);
     });
 }
 
@@ -249,7 +249,7 @@ TEST(AnyLook, ThatIsRepeatedChangesNothing)
 
         EXPECT_EQ(once.state(), twice.state());
         EXPECT_TRUE(twice.log.empty()) << twice.log.front();
-        EXPECT_EQ(once.reason, twice.reason);
+        EXPECT_EQ(once.reason.text, twice.reason.text);
         EXPECT_EQ(once.score, twice.score);
     });
 }

@@ -119,7 +119,7 @@ TEST(ADivergedHost, IsNotOnlineHoweverShortItWasAway)
     const auto judgement = host.look_at(5);
 
     EXPECT_EQ(judgement.state(), HostState::awaiting_recovery); // MMM: ONLINE
-    EXPECT_EQ(judgement.reason, "M1 has transactions that the writer M2 lacks: 0-1-101");
+    EXPECT_EQ(judgement.reason.text, "M1 has transactions that the writer M2 lacks: 0-1-101");
     EXPECT_EQ(judgement.score, score::never);
     EXPECT_EQ(host.state_at(1000), HostState::awaiting_recovery);
 }
@@ -154,7 +154,8 @@ TEST(SettingOnline, WaitsForTheHostsOwnReplication)
 
     const auto judgement = host.look_at(0);
     EXPECT_EQ(judgement.state(), HostState::awaiting_recovery); // MMM: ONLINE
-    EXPECT_EQ(judgement.reason, "waits for its replication: does not reach its source 192.0.2.1");
+    EXPECT_EQ(
+        judgement.reason.text, "waits for its replication: does not reach its source 192.0.2.1");
 
     host.follow();
     EXPECT_EQ(
@@ -223,7 +224,8 @@ TEST(AnOrderToBeOffline, TakesTheWriterToo)
 
     EXPECT_EQ(judgement.state(), HostState::admin_offline);
     EXPECT_EQ(judgement.score, score::never);
-    EXPECT_EQ(judgement.reason, "set offline by an operator; to undo: mmm_control set_online M1");
+    EXPECT_EQ(
+        judgement.reason.text, "set offline by an operator; to undo: mmm_control set_online M1");
 }
 
 // Flapping
@@ -247,7 +249,7 @@ TEST(AFlappingHost, IsToldAtTheFourthDrop)
     const auto judgement = host.look_at(60);
     EXPECT_EQ(judgement.score, score::flapping - 1) << "the last choice, and still one";
     EXPECT_EQ(
-        judgement.reason,
+        judgement.reason.text,
         "flapping: left ONLINE 4 times within 3600 s; when it is stable: mmm_control set_online "
         "M1");
 }
@@ -360,7 +362,7 @@ TEST(AColdStart, EndsInAwaitingRecovery)
 
     EXPECT_EQ(judgement.state(), HostState::awaiting_recovery);
     EXPECT_EQ(judgement.score, score::recovering - 1) << "a cluster without a writer needs one";
-    EXPECT_EQ(judgement.reason, "waits for auto_set_online (1 s)");
+    EXPECT_EQ(judgement.reason.text, "waits for auto_set_online (1 s)");
     EXPECT_EQ(judgement.memory.since, noon);
     EXPECT_EQ(host.state_at(1), HostState::online);
 }
@@ -383,7 +385,7 @@ TEST(AColdStart, WithoutAutoSetOnlinePromotesNobody)
     const auto judgement = host.look_at(0);
 
     EXPECT_EQ(judgement.score, score::never);
-    EXPECT_EQ(judgement.reason, "waits for mmm_control set_online M1");
+    EXPECT_EQ(judgement.reason.text, "waits for mmm_control set_online M1");
 }
 
 class WaitingForTheOther : public testing::Test {
@@ -406,7 +408,7 @@ TEST_F(WaitingForTheOther, NobodyIsPromoted)
     const auto judgement = at(119);
 
     EXPECT_EQ(judgement.state(), HostState::awaiting_recovery);
-    EXPECT_EQ(judgement.reason, reason_text(HostReason::other_master));
+    EXPECT_EQ(judgement.reason.text, make_reason(HostReason::other_master).text);
     EXPECT_EQ(judgement.score, score::never);
 }
 
@@ -426,7 +428,7 @@ TEST_F(WaitingForTheOther, LastsForEverWithZero)
 {
     host_.rules().wait_for_other_master = 0;
 
-    EXPECT_EQ(at(1000000).reason, reason_text(HostReason::other_master));
+    EXPECT_EQ(at(1000000).reason.text, make_reason(HostReason::other_master).text);
 }
 
 TEST_F(WaitingForTheOther, EndsByAnOperatorsWord)

@@ -52,7 +52,7 @@ TEST_F(WithoutPing, TheStateIsFrozenWhenNobodyHasANetwork)
     const auto judgement = host_.look_at(1000);
 
     EXPECT_EQ(judgement.state(), HostState::online);
-    EXPECT_EQ(judgement.reason, "its state is frozen: nobody reaches ping_ips");
+    EXPECT_EQ(judgement.reason.text, "its state is frozen: nobody reaches ping_ips");
     EXPECT_EQ(judgement.score, score::following - 1);
 }
 
@@ -72,7 +72,7 @@ TEST_F(WithoutPing, AHostIsOutWhenOthersHaveANetwork)
     const auto judgement = host_.look_at(10);
 
     EXPECT_EQ(judgement.state(), HostState::hard_offline);
-    EXPECT_EQ(judgement.reason, "reaches none of ping_ips, but other hosts do");
+    EXPECT_EQ(judgement.reason.text, "reaches none of ping_ips, but other hosts do");
     EXPECT_EQ(judgement.score, score::cut_off - 1) << "better than no writer at all";
 }
 
@@ -139,7 +139,7 @@ TEST_F(AServerWithoutClients, IsOutWhenThatLasts)
     const auto judgement = host_.look_at(10);
 
     EXPECT_EQ(judgement.state(), HostState::hard_offline);
-    EXPECT_EQ(judgement.reason, "no client reaches its server: connection refused");
+    EXPECT_EQ(judgement.reason.text, "no client reaches its server: connection refused");
     EXPECT_EQ(judgement.score, score::never);
 }
 
@@ -187,7 +187,8 @@ TEST_F(AHostKeptOut, KeepsItsStateAndTellsAtOnce)
 
     EXPECT_EQ(judgement.state(), HostState::online);
     EXPECT_EQ(
-        judgement.reason, "waits for access to its server: Access denied for user 'mmm_agent'");
+        judgement.reason.text,
+        "waits for access to its server: Access denied for user 'mmm_agent'");
     EXPECT_FALSE(host_.passes("mysql"));
 }
 
@@ -214,11 +215,11 @@ TEST(AWriterWhoseCommitsWait, SaysSoInTheWordsOfOlderVersions)
     be_promoted(host);
     host.seen().commit_wait = CommitWait{1000, CommitWait::Cause::no_replica};
     EXPECT_EQ(
-        host.look_at(0).reason,
+        host.look_at(0).reason.text,
         "clients' commits wait, since no semi-sync replica is connected to acknowledge them");
 
     host.seen().commit_wait.reset();
-    EXPECT_EQ(host.look_at(1).reason, "");
+    EXPECT_EQ(host.look_at(1).reason.text, "");
 }
 
 TEST(AHostWhosePromotionIsRefused, StaysOnlineWithoutAScore)

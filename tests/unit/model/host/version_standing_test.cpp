@@ -103,7 +103,7 @@ TEST_F(WhileAnOlderMasterStarts, TheNewerOneHasNoScoreAndSaysWhy)
 
     EXPECT_EQ(judgement.score, std::nullopt);
     EXPECT_EQ(
-        judgement.reason,
+        judgement.reason.text,
         "is not promoted while M2 is starting: that master has an older version, from which more "
         "hosts can replicate");
 }

@@ -29,7 +29,7 @@ protected:
 
     ChangeToLossless& change() { return change_; }
 
-    std::string obstacle() { return obstacle_to_lossless(change_).value_or(Doubt{}).text; }
+    std::string obstacle() { return obstacle_to_lossless(change_).value_or(Doubt{}).text(); }
 
 private:
     ChangeToLossless change_{"mysql", Host("m1").has("0-1-100").open().with_semi_sync()};

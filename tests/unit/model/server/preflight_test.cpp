@@ -71,7 +71,7 @@ struct Set {
         std::vector<std::string> lines;
         for (const auto& fault : preflight_faults(m1, {m2, s1})) {
             EXPECT_EQ(fault.host, "m1");
-            lines.push_back(fault.text);
+            lines.push_back(fault.text());
         }
         return lines;
     }
@@ -96,9 +96,9 @@ TEST(AnApplierThatSkipsRows, IsAFaultOfAMasterAndAWarningOfASlave)
     ASSERT_EQ(of_master.size(), 1U);
     ASSERT_EQ(of_slave.size(), 1U);
     EXPECT_TRUE(
-        of_master[0].text.starts_with("slave_skip_errors is \"1032,1062\": ") &&
+        of_master[0].text().starts_with("slave_skip_errors is \"1032,1062\": ") &&
         !of_master[0].is_warning);
-    EXPECT_TRUE(of_slave[0].text.starts_with("replica_exec_mode is ") && of_slave[0].is_warning);
+    EXPECT_TRUE(of_slave[0].text().starts_with("replica_exec_mode is ") && of_slave[0].is_warning);
 }
 
 TEST(MastersThatDiffer, AreNamedWithoutTheValues)
@@ -285,15 +285,22 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         Example{
             "not_reached_at_its_address",
-            [](Set& set) { set.m1.unreachable = "refused"; },
+            [](Set& set) {
+                set.m1.unreachable = "refused";
+                set.m1.error_number = 2003;
+            },
             "the server is running, but cannot be reached at this host's own address 192.0.2.1, "
-            "which replicas and clients use: refused; check bind_address and skip_networking in "
-            "my.cnf"},
+            "which replicas and clients use: refused; check the firewalls, and bind_address and "
+            "skip_networking on m1"},
         Example{
             "another_host_not_reached",
-            [](Set& set) { set.m2.unreachable = "timed out"; },
-            "the server of m2 cannot be reached from this host: timed out; if that host is already "
-            "set up, check its bind_address and the firewalls between the hosts"},
+            [](Set& set) {
+                set.m2.unreachable = "timed out";
+                set.m2.error_number = 2003;
+            },
+            "the server of m2 cannot be reached from this host: timed out; if m2 has had its "
+            "\"mmm_config host\" already, check the firewalls, and bind_address and "
+            "skip_networking on m2"},
         Example{
             "not_at_the_addresses_of_roles",
             [](Set& set) { set.set("bind_address", "192.0.2.1"); },
@@ -317,9 +324,9 @@ TEST(AWarning, IsWhatGoesWrongOnlyLater)
 
     ASSERT_EQ(found.size(), 3U);
     EXPECT_TRUE(std::ranges::all_of(found, &Fault::is_warning));
-    EXPECT_TRUE(found[0].text.starts_with("slave_net_timeout is \"60\": ")) << found[0].text;
-    EXPECT_NE(found[1].text.find(": a.t, a.u, a.v, a.w, a.x and 2 more; "), std::string::npos);
-    EXPECT_TRUE(found[2].text.ends_with("disable --now mariadb.service mariadb.socket"));
+    EXPECT_TRUE(found[0].text().starts_with("slave_net_timeout is \"60\": ")) << found[0].text();
+    EXPECT_NE(found[1].text().find(": a.t, a.u, a.v, a.w, a.x and 2 more; "), std::string::npos);
+    EXPECT_TRUE(found[2].text().ends_with("disable --now mariadb.service mariadb.socket"));
 }
 
 TEST(ASlave, HasToLetItsLogExpireByItself)
@@ -464,7 +471,8 @@ TEST(AMysqlHost, IsWarnedWhenItCannotBeCopied)
 
     ASSERT_EQ(faults.size(), 1U);
     EXPECT_TRUE(faults[0].is_warning);
-    EXPECT_TRUE(faults[0].text.starts_with("the plugin \"clone\" is not loaded")) << faults[0].text;
+    EXPECT_TRUE(faults[0].text().starts_with("the plugin \"clone\" is not loaded"))
+        << faults[0].text();
 
     set.m1.facts->version = "5.7.44";
     EXPECT_EQ(set.faults_of_m1(), std::vector<std::string>{});
@@ -487,7 +495,7 @@ TEST(AMysqlHost, WithoutGtidIsWarnedOfWorkersThatChangeTheOrderOfCommits)
         set.set("replica_parallel_workers", workers);
         set.set("replica_preserve_commit_order", keeps_order);
         return std::ranges::count_if(told(set, {}), [](const Fault& fault) {
-            return fault.is_warning && fault.text.starts_with("replica_preserve_commit_order");
+            return fault.is_warning && fault.text().starts_with("replica_preserve_commit_order");
         });
     };
 

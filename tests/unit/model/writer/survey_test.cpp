@@ -126,7 +126,8 @@ TEST_F(ASurvey, IsInconclusiveWhenAReplicaLeavesMeanwhile)
 TEST_F(ASurvey, CallsTheLogBrokenOnlyWhenItContinuesNoMember)
 {
     survey_.members[1] = Host("s1").has("0-1-200").follows("m1");
-    EXPECT_THAT(findings().cut_off, testing::ElementsAre(testing::EndsWith("mmm_clone s1")));
+    EXPECT_THAT(
+        findings().cut_off, testing::ElementsAre(testing::Field(&Fault::next, "mmm_clone s1")));
     EXPECT_EQ(findings().broken_log, "");
     survey_.members[0] = Host("m2").silent("no answer");
     EXPECT_THAT(findings().broken_log.value(), testing::HasSubstr("RESET MASTER"));
@@ -177,7 +178,8 @@ TEST_F(ASurveyAfterAReset, KeepsTheLogBrokenUntilTheOtherMasterHasNewData)
     survey_.before_reset = {};
     survey_.self = Host("m1").has("0-1-101").open();
     survey_.with_reused_gtids = {"m2"};
-    EXPECT_THAT(findings().cut_off, testing::ElementsAre(testing::EndsWith("mmm_clone m2")));
+    EXPECT_THAT(
+        findings().cut_off, testing::ElementsAre(testing::Field(&Fault::next, "mmm_clone m2")));
     EXPECT_THAT(findings().broken_log.value(), testing::HasSubstr("RESET MASTER"));
     survey_.with_reused_gtids = {"s1"};
     EXPECT_EQ(findings().broken_log, "");

@@ -49,13 +49,15 @@ AgentState a_state()
         {{"db2", "2"}},
         true,
         true,
-        true,
-        "a doubt"};
-    state.promise = {5000011, "one doubt", "sql_log_bin is off", true, 5000012, "another"};
+        true};
+    state.doubts = {{"hold", "held=all"}, {"variables", "gap=a%20filter;8,0"}};
+    state.overdue = {{"tries", 5000011}};
+    state.due = {{"variables", 5000012}};
+    state.log_fault = "sql_log_bin is off";
+    state.refuses_logins = true;
     state.ring_tried_at_ms = 5000013;
     state.writer_sought_at_ms = 5000014;
     state.alone.settled_commits = 14;
-    state.alone.hold_doubts = "held=all";
     state.quarantine_compared_at_ms = 5000015;
     state.login_renewed_at_ms = 5000016;
     return state;

@@ -233,7 +233,7 @@ TEST(TheHostThatCanBeSpared, HasAllTheData)
 {
     auto roles = three_hosts();
     roles.hosts[2].bystander = "its replication is filtered (replicate_ignore_table=app.payments)";
-    roles.hosts[1].doubts = {{"a table is MyISAM; convert it"}};
+    roles.hosts[1].doubts = {{Trouble::risk, "a table is MyISAM", "convert it"}};
     EXPECT_EQ(choose_spare_host(roles, "slave1").host, "M2");
     EXPECT_EQ(why_data_is_partial(roles.hosts[1]), "");
     roles.hosts[1].filter = "replicate_ignore_table=app.log";

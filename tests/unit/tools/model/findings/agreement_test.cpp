@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Findings agree with each other and with the verdict, whatever is wrong at the same time.
+#include "lib/model/host/failed_logins.h"
 #include "lib/tools/model/findings/rule.h"
 #include "tests/unit/tools/model/findings/observed.h"
 #include "tests/unit/tools/model/forecast/a_loss_situation.h"
@@ -239,12 +240,12 @@ std::string problems_after(const std::map<std::string, Doubt>& doubts, ALossSitu
 
 TEST(ARefusalOfClients, IsCriticalInTheServersWordsWhileThatHostIsTheWriter)
 {
-    Doubt refusal{.text = "no; never (error 31337", .trouble = Trouble::refused, .about = "M1"};
+    Doubt refusal{Trouble::refused, "no; never (error 31337", {}, "M1"};
     EXPECT_EQ(
         problems_after({{"M2", refusal}, {"slave1", refusal}}),
         "critical writes_failing M1: new clients cannot write: no; never (error 31337 (tried from "
-        "M2, slave1). Next: mend that on M1, or if only that host has the cause: mmm_control "
-        "move_role writer M2\n");
+        "M2, slave1). Next: remove the cause of that error on M1, or if only that host has the "
+        "cause: mmm_control switchover M2\n");
     ALossSituation waiting;
     reports({{"waiting", "since=1;cause=lock"}})(waiting, "M1");
     EXPECT_THAT(
@@ -254,9 +255,94 @@ TEST(ARefusalOfClients, IsCriticalInTheServersWordsWhileThatHostIsTheWriter)
     EXPECT_EQ(problems_after({{"slave1", refusal}}), "");
 }
 
+/// The writer answers each new connection with this error, so that every check meets it.
+Assessment after_all_have_met(unsigned number)
+{
+    const Error error{Errc::access_denied, "the server's own words", number};
+    const auto kept_out = make_reason(HostReason::kept_out, error.message, number);
+    ALossSituation at;
+    reports(
+        {{"checks", "mysql=0,1,ERROR"},
+         {"reason", kept_out.text},
+         {"why", kept_out.code()},
+         {"doubts", encode_doubts({unchecked("this", error), unchecked("that", error)})}})(
+        at, "M1");
+    for (const auto* host : {"M2", "slave1"}) {
+        reports(
+            {{"doubts",
+              encode_doubts(
+                  {{Trouble::refused, error.message, {}, "M1", number},
+                   doubt_of_login("M1", "mmm_agent", error, "file"),
+                   doubt_of_login("M1", "mmm_replication", error, "file")})}})(at, host);
+    }
+    auto& server = at.server("M1");
+    server.facts.reset();
+    server.denied = true;
+    server.error = error.message;
+    server.error_number = number;
+    return assess(observe(at, "M2"), time_as_number);
+}
+
+TEST(OneError, ThatEveryCheckMeetsIsOneShortFindingWithTheStepOfItsNumber)
+{
+    const std::map<unsigned, std::string> steps{
+        {1037, "memory"},
+        {1040, "max_connections"},
+        {1045, "password"},
+        {1129, "flush-hosts"},
+        {1135, "threads"},
+        {1184, "init_connect"},
+        {1226, "limits"},
+        {2026, "certificate"},
+        {3032, "offline_mode"},
+        {4151, "unlock"},
+        {9, "that error"},
+        {31337, "that error"}};
+    for (const auto& [number, step] : steps) {
+        const auto judged = after_all_have_met(number);
+        const auto text = all_text(judged);
+        ASSERT_EQ(judged.problems().size(), 1U) << text;
+        const auto found = judged.problems().front();
+        EXPECT_THAT(found.cause, testing::EndsWith("own words (tried from M1, M2, slave1)"));
+        EXPECT_THAT(found.next, HasSubstr(step));
+        EXPECT_LT(to_text(found).size(), 6U * 70) << "eight lines, when wrapped";
+        EXPECT_EQ(text.find("own words"), text.rfind("own words")) << text;
+        EXPECT_EQ(judged.about("").at(1).root, found.id) << "effects follow their cause";
+    }
+}
+
+TEST(TwoErrors, AreTwoFindingsUnlessOneHostGetsTheSameFromAll)
+{
+    const auto count_after = [](unsigned at_writer, unsigned at_candidate) {
+        ALossSituation at;
+        reports(
+            {{"doubts",
+              encode_doubts(
+                  {doubt_of_login("M1", "u", {Errc::access_denied, "no", at_writer}, "file"),
+                   doubt_of_login(
+                       "M2", "u", {Errc::access_denied, "no", at_candidate}, "file")})}})(
+            at, "slave1");
+        return std::ranges::count(
+            assess(observe(at, "M2"), time_as_number).problems(), "login_fails", &Finding::code);
+    };
+    EXPECT_EQ(count_after(1045, 1045), 1);
+    EXPECT_EQ(count_after(1045, 2003), 2);
+    EXPECT_EQ(count_after(1135, 1135), 2);
+}
+
+TEST(ARefusedPromotion, IsToldAlsoWhilePacemakerTriesItAgain)
+{
+    ALossSituation at;
+    at.cluster.database_stopped("M1");
+    reports({{"refusal", "too old"}})(at, "M2");
+    at.cluster.database("M2").role = InstanceRole::promoting;
+    EXPECT_THAT(
+        all_text(assess(observe(at, "M2"), time_as_number)), HasSubstr("is refused: too old"));
+}
+
 TEST(AFullWriter, IsNotToldToRaiseItsLimitWhileCommitsWait)
 {
-    const Doubt full{.text = "no room; raise the limit", .trouble = Trouble::no_connections};
+    const Doubt full{Trouble::no_connections, "no room", "raise the limit"};
     EXPECT_THAT(problems_after({{"M1", full}}), testing::HasSubstr("raise the limit"));
     ALossSituation at;
     reports({{"waiting", "since=1;cause=lock"}})(at, "M1");
@@ -265,8 +351,8 @@ TEST(AFullWriter, IsNotToldToRaiseItsLimitWhileCommitsWait)
 
 TEST(TheWritersAddress, IsCriticalIfItFailsForAllThatCanTryIt)
 {
-    const Doubt silence{.text = "no route", .trouble = Trouble::unserved, .about = "M1"};
-    const Doubt never{.text = "cannot try", .trouble = Trouble::remark, .about = "M1"};
+    const Doubt silence{Trouble::unserved, "no route", {}, "M1"};
+    const Doubt never{Trouble::remark, "cannot try", {}, "M1"};
     using testing::StartsWith;
     EXPECT_THAT(problems_after({{"M2", silence}}), StartsWith("warning address_down"));
     EXPECT_THAT(
@@ -278,9 +364,9 @@ TEST(TheWritersAddress, IsCriticalIfItFailsForAllThatCanTryIt)
 TEST(AnAddressOnASecondHost, IsNamedOnce)
 {
     const auto stray = [](const std::string& address) {
-        return Doubt{.text = "has it", .trouble = Trouble::stray, .about = address};
+        return Doubt{Trouble::stray, "has it", {}, address};
     };
-    const Doubt other{.text = "leads to M2", .trouble = Trouble::other_server, .about = "M1"};
+    const Doubt other{Trouble::other_server, "leads to M2", {}, "M1"};
     const auto lines = problems_after({{"M2", stray("192.168.0.70")}, {"slave1", other}});
     EXPECT_THAT(lines, testing::StartsWith("critical writer_address M2: has it"));
     EXPECT_THAT(lines, testing::EndsWith("pcs resource refresh writer\n"));
@@ -290,7 +376,7 @@ TEST(AnAddressOnASecondHost, IsNamedOnce)
 TEST(AFailover, IsNotPromisedToAMasterThatCannotServeTheApplication)
 {
     EXPECT_EQ(
-        problems_after({{"M2", {.text = "no link; plug it in", .trouble = Trouble::unfit}}}),
+        problems_after({{"M2", {Trouble::unfit, "no link", "plug it in"}}}),
         "warning failover_stops failover: M2: no link. Next: plug it in\n");
 }
 
@@ -298,7 +384,7 @@ TEST(ALateReplica, NamesTheLockThatHoldsItUp)
 {
     ALossSituation at;
     reports({{"state", "REPLICATION_DELAY"}})(at, "slave1");
-    const Doubt lock{.text = "session 4 has a lock; KILL", .trouble = Trouble::applier_blocked};
+    const Doubt lock{Trouble::applier_blocked, "session 4 has a lock", "KILL"};
     EXPECT_THAT(
         problems_after({{"slave1", lock}}, at),
         testing::EndsWith("since session 4 has a lock. Next: KILL\n"));
@@ -309,7 +395,10 @@ TEST(OneCause, ThatAllHostsReportIsOneFinding)
 {
     ALossSituation at;
     for (const auto* host : {"M1", "M2", "slave1"}) {
-        reports({{"doubts", encode_doubts({{"a table (x; y) is MyISAM; ALTER; soon"}})}})(at, host);
+        reports(
+            {{"doubts",
+              encode_doubts({{Trouble::risk, "a table (x; y) is MyISAM", "ALTER; soon"}})}})(
+            at, host);
     }
     const auto problems = assess(observe(at, "M2"), time_as_number).problems();
     ASSERT_EQ(problems.size(), 1U);
@@ -461,7 +550,7 @@ TEST(AFullDisk, IsTheOneFindingOfItsHostAndTheStepOfNoWriter)
     }
 }
 
-TEST(ARestart, IsInformationUntilItIsOverduePausedOrHasFailed)
+TEST(ARestart, IsMaintenanceUntilItIsOverdueOrHasFailed)
 {
     ALossSituation at;
     at.cluster.database_stopped("M2");
@@ -469,12 +558,15 @@ TEST(ARestart, IsInformationUntilItIsOverduePausedOrHasFailed)
         at.cluster.view.configuration.permanent_attributes["M2"]["mmm-restart-mysql"] = mark;
         auto seen = observe(at, "");
         seen.taken_at = now;
-        return assess(seen, time_as_number).level;
+        const auto judged = assess(seen, time_as_number);
+        EXPECT_EQ(judged.is_maintenance, judged.level == StatusLevel::ok);
+        return judged.level;
     };
     EXPECT_EQ(level("starting-1000", 1100), StatusLevel::ok);
     EXPECT_EQ(level("starting-1000", 1700), StatusLevel::warning);
-    EXPECT_EQ(level("stopping-1000", 1010), StatusLevel::ok);
-    EXPECT_EQ(level("stopping-1000", 1100), StatusLevel::warning);
+    EXPECT_EQ(level("stopping-1000", 4500), StatusLevel::ok);
+    EXPECT_EQ(level("stopping-1000", 4700), StatusLevel::warning);
+    EXPECT_EQ(level("failed-1000", 1001), StatusLevel::warning);
     at.cluster.view.status.failures.push_back({"mysql", "M2", "start", "no space", "", 1050});
     EXPECT_EQ(level("starting-1000", 1100), StatusLevel::warning);
 }

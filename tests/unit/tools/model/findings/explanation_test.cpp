@@ -88,8 +88,8 @@ TEST(AnExplanation, OfOneHostSaysWhyItIsNotTheWriter)
     EXPECT_THAT(
         explained(a_fenced_cluster().view, "M2"),
         Contains("M2: may be promoted (score 500: it replicates and is not behind), but M1 is the "
-                 "writer and keeps the role while it is healthy. Next: mmm_control move_role "
-                 "writer M2 switches over"));
+                 "writer and keeps the role while it is healthy. Next: mmm_control switchover M2 "
+                 "makes it the writer"));
 }
 
 TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)

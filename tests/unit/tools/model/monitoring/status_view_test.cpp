@@ -244,7 +244,7 @@ TEST(TheStatus, ColoursABrokenHostButNotOneThatHasMyIsamTables)
 {
     AStatus status;
     status.at.cluster.node("M2").attributes["mmm-doubts-mysql"] =
-        encode_doubts({{"MyISAM; ALTER"}});
+        encode_doubts({{Trouble::risk, "MyISAM", "ALTER"}});
     EXPECT_THAT(status.text(), StartsWith("WARNING"));
     EXPECT_THAT(status.text(), HasSubstr("M2: MyISAM\n    Next: ALTER"));
     EXPECT_EQ(status.view().rows[1].level, StatusLevel::ok);

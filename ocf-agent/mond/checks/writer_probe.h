@@ -9,7 +9,9 @@
 #include "lib/model/host/replica_lag.h"
 #include "lib/model/server/applier_settings.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mond/checks/session_watch.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <map>
@@ -20,26 +22,28 @@ namespace mmm::mond {
 
 class WriterProbe {
 public:
-    explicit WriterProbe(const mysql::Settings& settings)
+    WriterProbe(const mysql::Settings& settings, LocalServer& local, mysql::ClientView& view)
         : settings_(settings)
+        , local_(local)
+        , view_(view)
     {
     }
 
-    /// One round. Does nothing on the writer itself, and without a writer in this cluster.
-    void run(const ocf::Call& call, db::Server& local);
-
-    [[nodiscard]] bool misses_writer() const { return misses_writer_; }
-
-    /// True if the writer agrees that nobody reaches it.
-    [[nodiscard]] bool is_writer_shut_out(const ocf::Call& call) const;
+    /// Asks nobody on the writer itself, and without a writer in this cluster.
+    model::Checked run(const ocf::Call& call);
 
 private:
+    void measure(const ocf::Call& call);
+    /// True if the writer agrees that nobody reaches it.
+    [[nodiscard]] bool is_writer_shut_out(const ocf::Call& call) const;
     void ask_writer(const ocf::Call& call);
     void tell_backlog(const ocf::Call& call, db::Server& local, const model::ServerFacts& facts);
     void tell_report(const ocf::Call& call, model::BacklogReport report);
     void tell(const ocf::Call& call, model::Stored what, const std::string& value);
 
     const mysql::Settings& settings_;
+    LocalServer& local_;
+    mysql::ClientView& view_;
     std::string writer_;
     model::WritersTrail trail_{0};
     bool misses_writer_ = false;

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "lib/model/cluster/cluster_view.h"
-#include "lib/model/host/doubts.h"
+#include "lib/model/host/check_schedule.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -33,7 +33,7 @@ public:
 
     /// One look. When a link has come back, clears the failures of its resource on this host, which
     /// Pacemaker would otherwise avoid until their failure-timeout.
-    std::vector<model::Doubt> look(const ocf::Call& call, bool is_candidate);
+    model::Checked run(const ocf::Call& call);
 
     /// Without prefixes, as of the last look.
     [[nodiscard]] std::vector<std::string> addresses(bool of_writer) const;

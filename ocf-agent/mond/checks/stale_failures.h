@@ -3,7 +3,6 @@
 // Clears the failures of other hosts that Pacemaker keeps too long because the clocks differ.
 #pragma once
 
-#include "lib/base/deadline.h"
 #include "lib/model/cluster/failure_expiry.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -18,7 +17,6 @@ private:
     model::FailureExpiry expiry_;
     /// When each host's state had last changed, at a look that found no failure.
     model::NameValues clean_since_;
-    Deadline next_look_ = Deadline::after({});
 };
 
 } // namespace mmm::mond

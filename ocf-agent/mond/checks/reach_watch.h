@@ -4,8 +4,10 @@
 #pragma once
 
 #include "lib/db/server.h"
+#include "lib/model/host/check_schedule.h"
 #include "lib/model/host/replica_lag.h"
 #include "lib/model/host/unreached_server.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -15,20 +17,14 @@ namespace mmm::mond {
 
 class ReachWatch {
 public:
-    explicit ReachWatch(const mysql::Settings& settings)
+    ReachWatch(const mysql::Settings& settings, mysql::ClientView& view)
         : settings_(settings)
+        , view_(view)
     {
     }
 
-    /// One round on the writer. Empty unless all other hosts miss it, and no client gets in either.
-    std::optional<model::WritersReach> run(const ocf::Call& call);
-
-    void forget() { complaint_.reset(); }
-
-    [[nodiscard]] bool is_suspicious() const
-    {
-        return complaint_ && complaint_->refuted_until.passed();
-    }
+    /// Has a doubt if all other hosts miss this writer, and no client gets in either.
+    model::Checked run(const ocf::Call& call);
 
 private:
     /// Lasts while the other hosts agree.
@@ -39,12 +35,20 @@ private:
         Deadline refuted_until = Deadline::after({});
     };
 
+    std::optional<model::WritersReach> look(const ocf::Call& call);
+
+    [[nodiscard]] bool is_suspicious() const
+    {
+        return complaint_ && complaint_->refuted_until.passed();
+    }
+
     void add_candidate(
         const ocf::Call& call,
         const model::WritersPosition& position,
         model::UnreachedWriter& seen) const;
 
     const mysql::Settings& settings_;
+    mysql::ClientView& view_;
     std::optional<Complaint> complaint_;
 };
 

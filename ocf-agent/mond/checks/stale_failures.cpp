@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/stale_failures.h"
+#include "ocf-agent/mond/checks/stale_failures.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -14,12 +14,7 @@ namespace mmm::mond {
 
 void StaleFailures::run(const ocf::Call& call)
 {
-    constexpr std::chrono::seconds between_looks{8};
     constexpr std::chrono::seconds budget{3};
-    if (!next_look_.passed()) {
-        return;
-    }
-    next_look_ = Deadline::after(between_looks);
     const auto& resource = call.environment.resource;
     const cluster::PacemakerTools tools;
     const auto deadline = call.deadline.within(budget);
@@ -55,8 +50,7 @@ void StaleFailures::run(const ocf::Call& call)
             cat("clearing the failure on ",
                 host,
                 ", which has outlasted failure-timeout; check that the hosts' clocks agree"));
-        log::failure(tools.clean_up_resource(
-            {.resource = resource, .node = host}, call.deadline.within(between_looks)));
+        log::failure(tools.clean_up_resource({.resource = resource, .node = host}, call.deadline));
     }
 }
 

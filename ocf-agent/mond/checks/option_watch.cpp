@@ -1,20 +1,18 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/host/option_watch.h"
+#include "ocf-agent/mond/checks/option_watch.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/guarded_path.h"
-#include "lib/base/log.h"
 #include "lib/base/process_facts.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/login_keeper.h"
 #include "lib/node/read_options.h"
-#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <sys/stat.h>
@@ -22,11 +20,10 @@
 #include <algorithm>
 #include <filesystem>
 
-namespace mmm::mysql {
+namespace mmm::mond {
 
 namespace {
 
-constexpr std::int64_t option_look_interval_ms = 10000;
 constexpr std::chrono::seconds option_reading_limit{5};
 constexpr std::string_view started_option_prefix = "option.";
 constexpr std::string_view started_variable_prefix = "variable.";
@@ -66,15 +63,9 @@ std::int64_t last_change_of_options(const std::string& config)
 }
 
 /// None when the server does not tell: every changed setting waits then.
-model::ServerOptions variables_of_server(const Settings& settings)
+model::ServerOptions variables_of_server(const mysql::Settings& settings)
 {
-    const auto accounts = read_accounts(settings);
-    db::Endpoint endpoint;
-    endpoint.socket = settings.socket;
-    auto connection =
-        accounts
-            ? db::Connection::open(endpoint, accounts->agent, Deadline::after(option_reading_limit))
-            : accounts.error();
+    auto connection = mysql::log_in(settings, "", Deadline::after(option_reading_limit));
     const auto rows = connection ? connection->query("SHOW GLOBAL VARIABLES") : connection.error();
     model::ServerOptions variables;
     for (std::size_t row = 0; rows && row < rows->size(); ++row) {
@@ -94,7 +85,7 @@ model::ServerOptions variables_of_server(const Settings& settings)
 
 /// Notes the options in `memory` when they are those that the server has started with.
 model::WaitingSettings compare_options(
-    const Settings& settings,
+    const mysql::Settings& settings,
     const Result<model::OptionList>& options,
     bool are_older,
     StateValues& memory)
@@ -127,59 +118,46 @@ model::WaitingSettings compare_options(
     return {.is_unknown = !are_older};
 }
 
-void read_and_tell_options(
-    const ocf::Call& call, const Settings& settings, std::int64_t started_ms, StateValues memory)
+} // namespace
+
+Result<model::Checked> check_option_files(const mysql::Settings& settings, const ocf::Call& call)
 {
-    const auto options = read_server_options(settings.binary, settings.config);
-    if ((!options && options.error().code != Errc::tool_failed) ||
-        last_change_of_options(settings.config) != number_of(memory, "files")) {
-        return; // the next look tries again
+    const auto pid = mysql::find_server(settings);
+    const auto started_ms = pid ? stat_of_process(*pid).started_ms.value_or(0) : 0;
+    if (!call.environment.promotable || started_ms == 0) {
+        return model::Checked();
     }
-    const bool are_older = number_of(memory, "files") <= wall_clock_ms() - uptime_ms() + started_ms;
+    const auto path = model::stored_path("mysql-R.options", settings.resource);
+    auto memory = read_state_file(path);
+    if (const auto server = cat(*pid, "-", started_ms); memory["server"] != server) {
+        memory = {{"server", server}, {"told", memory["told"]}};
+    }
+    const auto changed_ms = last_change_of_options(settings.config);
+    if (memory["files"] == cat(changed_ms) && memory["told"].empty()) {
+        return model::Checked();
+    }
+    const auto options = mysql::read_server_options(settings.binary, settings.config);
+    if (!options && options.error().code != Errc::tool_failed) {
+        return options.error();
+    }
+    if (last_change_of_options(settings.config) != changed_ms) {
+        return model::Checked(); // the next run tries again
+    }
+    const bool are_older = changed_ms <= wall_clock_ms() - uptime_ms() + started_ms;
     const auto waiting = to_text(compare_options(settings, options, are_older, memory));
     const auto& node = call.environment.node;
     const auto name = model::attribute_name("settings", settings.resource);
     const cluster::PacemakerTools tools;
-    const auto deadline = Deadline::after(tool_budget);
     // The same value again disturbs nothing, and comes back after a restart of Pacemaker.
-    const auto told = !waiting.empty() ? tools.set_node_attribute(name, waiting, deadline, node)
-                      : memory["told"].empty() ? Result<>()
-                                               : tools.delete_node_attribute(name, deadline, node);
-    if (told) {
-        memory["told"] = waiting;
-        log::failure(
-            write_state_file(model::stored_path("mysql-R.options", settings.resource), memory));
+    if (!waiting.empty()) {
+        RETURN_IF_ERROR(tools.set_node_attribute(name, waiting, call.deadline, node));
+    } else if (!memory["told"].empty()) {
+        RETURN_IF_ERROR(tools.delete_node_attribute(name, call.deadline, node));
     }
+    memory["files"] = cat(changed_ms);
+    memory["told"] = waiting;
+    RETURN_IF_ERROR(write_state_file(path, memory));
+    return model::Checked();
 }
 
-} // namespace
-
-void look_at_option_files(const ocf::Call& call, const Settings& settings)
-{
-    const auto path = model::stored_path("mysql-R.options", settings.resource);
-    // A new pid file is that of a new server, whose options should be seen before they change.
-    const auto looked_ms = last_change_of(path);
-    const auto age_ms = wall_clock_ms() - looked_ms;
-    if (!call.environment.promotable || (age_ms >= 0 && age_ms < option_look_interval_ms &&
-                                         last_change_of(settings.pid_file) <= looked_ms)) {
-        return;
-    }
-    const auto pid = find_server(settings);
-    const auto started_ms = pid ? stat_of_process(*pid).started_ms : std::nullopt;
-    if (!started_ms) {
-        return;
-    }
-    auto memory = read_state_file(path);
-    if (const auto server = cat(*pid, "-", *started_ms); memory["server"] != server) {
-        memory = {{"server", server}, {"told", memory["told"]}};
-    }
-    const auto changed = cat(last_change_of_options(settings.config));
-    if (!write_state_file(path, memory) || (memory["files"] == changed && memory["told"].empty())) {
-        return;
-    }
-    memory["files"] = changed;
-    log::failure(run_in_background(
-        "mmm-judge", {}, [=] { read_and_tell_options(call, settings, *started_ms, memory); }));
-}
-
-} // namespace mmm::mysql
+} // namespace mmm::mond

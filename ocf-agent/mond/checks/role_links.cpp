@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/role_links.h"
+#include "ocf-agent/mond/checks/role_links.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -11,6 +11,7 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/configuration/configuration_in_effect.h"
+#include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/vip/readiness.h"
 
@@ -31,21 +32,15 @@ constexpr std::int64_t address_is_stray_after_ms = 12000;
 model::Doubt doubt_of_link(const std::string& resource, const vip::Readiness& readiness)
 {
     if (readiness.state == LinkState::unknown) {
-        return {
-            cat("not checked: whether this host has a link for the address of ",
-                resource,
-                " (",
-                readiness.why,
-                "); mend that before a failover needs the link")};
+        return model::unchecked(
+            cat("whether this host has a link for the address of ", resource),
+            {Errc::internal, readiness.why},
+            "mend that before a failover needs the link");
     }
     return {
-        .text =
-            cat("cannot take the address of ",
-                resource,
-                " (",
-                readiness.why,
-                "); repair this host's network"),
-        .trouble = model::Trouble::unfit};
+        model::Trouble::unfit,
+        cat("cannot take the address of ", resource, " (", readiness.why, ")"),
+        "repair this host's network"};
 }
 
 void let_start_again(const ocf::Call& call, const std::string& resource)
@@ -58,8 +53,11 @@ void let_start_again(const ocf::Call& call, const std::string& resource)
 
 } // namespace
 
-std::vector<model::Doubt> RoleLinks::look(const ocf::Call& call, bool is_candidate)
+model::Checked RoleLinks::run(const ocf::Call& call)
 {
+    const auto& node = call.environment.node;
+    const bool is_candidate = settings_.is_master(node) &&
+                              mysql::read_agent_state(settings_.resource).role.writer != node;
     read_resources();
     const auto now = uptime_ms();
     const auto unready_before = std::exchange(unready_, {});
@@ -87,14 +85,14 @@ std::vector<model::Doubt> RoleLinks::look(const ocf::Call& call, bool is_candida
             if (resource.is_ours &&
                 lasted(strays_before, strays_, address) >= address_is_stray_after_ms) {
                 doubts.push_back(
-                    {.text =
-                         cat("has the address ", address, ", which the cluster has not put there"),
-                     .trouble = model::Trouble::stray,
-                     .about = address});
+                    {model::Trouble::stray,
+                     cat("has the address ", address, ", which the cluster has not put there"),
+                     {},
+                     address});
             }
         }
     }
-    return doubts;
+    return {doubts};
 }
 
 std::vector<std::string> RoleLinks::addresses(bool of_writer) const

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/writer_probe.h"
+#include "ocf-agent/mond/checks/writer_probe.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
@@ -22,15 +22,21 @@ namespace mmm::mond {
 
 namespace {
 
-/// Servers count failed and abandoned logins, and then lock the account or block the host.
-constexpr std::chrono::minutes pause_after_denial{10};
+/// Servers count abandoned logins, and then block the host.
 constexpr std::chrono::seconds pause_per_late_answer{2};
 
 constexpr std::chrono::seconds attribute_budget{2};
 
 } // namespace
 
-void WriterProbe::run(const ocf::Call& call, db::Server& local)
+model::Checked WriterProbe::run(const ocf::Call& call)
+{
+    measure(call);
+    view_.is_writer_shut_out = is_writer_shut_out(call);
+    return {{}, misses_writer_};
+}
+
+void WriterProbe::measure(const ocf::Call& call)
 {
     const auto& state = mysql::read_agent_state(settings_.resource);
     const bool was_missed = contains(split(state.missed.hosts), state.role.writer);
@@ -49,10 +55,11 @@ void WriterProbe::run(const ocf::Call& call, db::Server& local)
         }
         return;
     }
-    if (next_login_.passed()) {
+    const auto local = local_.open(call);
+    if (local && next_login_.passed()) {
         ask_writer(call);
     }
-    auto facts = local.read_facts();
+    auto facts = local ? (*local)->read_facts() : local.error();
     if (!facts) {
         return;
     }
@@ -73,7 +80,7 @@ void WriterProbe::run(const ocf::Call& call, db::Server& local)
         tell(call, "behind", lag ? cat(*lag) : "unknown");
     }
     if (is_master) {
-        tell_backlog(call, local, *facts);
+        tell_backlog(call, **local, *facts);
     }
 }
 
@@ -121,10 +128,7 @@ void WriterProbe::ask_writer(const ocf::Call& call)
     misses_writer_ = !server && server.error().code == Errc::unreachable;
     is_kept_out_ = !facts && mysql::keeps_agent_out(facts.error().code);
     late_answers_ = !server && server.error().code == Errc::timeout ? late_answers_ + 1 : 0;
-    const bool is_denied = !server && (server.error().code == Errc::access_denied ||
-                                       server.error().code == Errc::refused);
-    next_login_ =
-        Deadline::after(is_denied ? pause_after_denial : late_answers_ * pause_per_late_answer);
+    next_login_ = Deadline::after(late_answers_ * pause_per_late_answer);
 }
 
 bool WriterProbe::is_writer_shut_out(const ocf::Call& call) const

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mond/reach_watch.h"
+#include "ocf-agent/mond/checks/reach_watch.h"
 
 #include "lib/base/clock.h"
 #include "lib/base/ip_address.h"
@@ -79,11 +79,23 @@ std::uint64_t newest_of(const std::vector<model::ClientSession>& sessions)
 
 } // namespace
 
-std::optional<model::WritersReach> ReachWatch::run(const ocf::Call& call)
+model::Checked ReachWatch::run(const ocf::Call& call)
 {
-    model::UnreachedWriter seen{mysql::read_unreached(call).of(call.environment.node)};
+    const auto reach = look(call);
+    view_.shut_out = reach ? reach->shut_out : "";
+    view_.may_move = reach && reach->may_move;
+    return {reach ? std::vector{reach->doubt} : std::vector<model::Doubt>(), is_suspicious()};
+}
+
+std::optional<model::WritersReach> ReachWatch::look(const ocf::Call& call)
+{
+    const auto& node = call.environment.node;
+    model::UnreachedWriter seen;
+    if (mysql::read_agent_state(settings_.resource).role.writer == node) {
+        seen.witnesses = mysql::read_unreached(call).of(node);
+    }
     if (seen.witnesses.empty()) {
-        forget();
+        complaint_.reset();
         return std::nullopt;
     }
     const auto server =
