@@ -137,7 +137,7 @@ that everybody may read or write are refused.
 *check*
 	Lists all errors in the files. First come those that MMM refused, in MMM's words. Then come those that MMM accepted but no
 	cluster can use: invalid or duplicate addresses, masters that do not name each other, unknown hosts and invalid numbers. For a
-	directory it checks all of MMM's files there, also those of other clusters and of the tools. Warnings name unused directives,
+	directory it checks cluster.conf and all of MMM's files there, also those of other clusters and of the tools. Warnings name unused directives,
 	and what replaces them.
 
 	*--json*
@@ -285,7 +285,7 @@ hosts that come back wait for *mmm_control set_online*.
 
 # FILES
 
-/etc/mmm_\*.conf, /etc/mmm/mmm_\*.conf, /etc/mysql-mmm/mmm_\*.conf
+/etc/mmm-ha/cluster.conf, /etc/mmm_\*.conf, /etc/mmm/mmm_\*.conf, /etc/mysql-mmm/mmm_\*.conf
 
 # EXAMPLE
 

@@ -56,7 +56,7 @@ model::ClientTry try_as_client(Result<Connection> connection, const TryWork& wor
         return {connection.error()};
     }
     const auto server = connection->query("SELECT @@global.server_id AS id, @@global.hostname AS "
-                                          "name, @@global.read_only = 0 AS is_open");
+                                          "name, @@global.read_only IN ('0', 'OFF') AS is_open");
     if (!server) {
         return {server.error()};
     }

@@ -20,7 +20,7 @@ mmm_library(mmm_tools_model
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp
     model/mmm_files/mmm_cluster_warnings.cpp model/mmm_files/mmm_config.cpp model/mmm_files/mmm_directives.cpp
     model/mmm_files/mmm_faults.cpp model/mmm_files/mmm_merge.cpp model/mmm_files/mmm_refusals.cpp
-    model/mmm_files/votes_and_fencing.cpp
+    model/mmm_files/typed_value.cpp model/mmm_files/votes_and_fencing.cpp
     model/monitoring/alert_event.cpp model/monitoring/cluster_snapshot.cpp model/monitoring/hook_event.cpp
     model/monitoring/metric_text.cpp model/monitoring/mib_values.cpp model/monitoring/status_formats.cpp
     model/monitoring/status_text.cpp model/monitoring/status_view.cpp

@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/node/settings.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
@@ -285,6 +286,25 @@ take_over(const TakeOverMeans& means, const RunningDatabase& database, const Hos
                 "settings, with one switchover\n")};
 }
 
+/// By the table with which the agent reads its parameters at each start.
+std::vector<std::string> refusals_of_agent(const model::MmmClusterPlan& plan)
+{
+    std::vector<std::string> lines;
+    for (const auto& row : mysql::parameter_table()) {
+        const auto* value =
+            model::find_pair(plan.description.resources.front().parameters, row.name);
+        const auto read = ocf::Parameters::read({&row, 1}, [&](std::string_view) {
+            return value == nullptr ? std::nullopt : std::optional(*value);
+        });
+        const auto place = plan.places.find(row.name);
+        for (const auto& error : read.errors()) {
+            lines.push_back(
+                error.message + (place == plan.places.end() ? "" : place->second.to_text()));
+        }
+    }
+    return lines;
+}
+
 } // namespace
 
 Wanted plan_of(LoadedFiles files)
@@ -296,6 +316,9 @@ Wanted plan_of(LoadedFiles files)
         auto plan = model::plan_mmm_cluster(files.config);
         wanted.errors = std::move(plan.errors);
         wanted.warnings.insert(wanted.warnings.end(), plan.warnings.begin(), plan.warnings.end());
+        if (wanted.errors.empty()) {
+            wanted.errors = refusals_of_agent(plan);
+        }
         wanted.description = std::move(plan.description);
     }
     wanted.config = std::move(files.config);

@@ -165,12 +165,10 @@ private:
                 "HOST[:PORT] of a server that the cluster replicates from as a standby")
             .checked_by(check_one_word)
             .needs(masters);
-        added
-            .add(
-                "--without-gtid",
-                &cluster.is_without_gtid,
-                "the running servers, or the --source, are MySQL with gtid_mode=OFF")
-            .needs(masters);
+        added.add(
+            "--without-gtid",
+            &cluster.is_without_gtid,
+            "the running servers, or the --source, are MySQL with gtid_mode=OFF");
         add_votes_and_watchdog(added);
         added
             .add(

@@ -141,6 +141,7 @@ description_of_mmm(const LoadedFiles& files, const NewPasswords& passwords, cons
     if (!config.top.given("rebuild") && !wish.rebuild.empty()) {
         own += rebuild_text(wish);
     }
+    own += wish.is_without_gtid && !config.top.given("gtid_mode") ? "gtid_mode off\n" : "";
     if (!config.top.given("cluster_password")) {
         own += cat("cluster_password ", passwords.cluster, "\n");
     }

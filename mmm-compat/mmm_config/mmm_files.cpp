@@ -15,6 +15,7 @@ namespace {
 
 using model::MmmPrograms;
 
+constexpr const char* own_directory = "/etc/mmm-ha";
 constexpr MmmPrograms monitor_side = model::mmm_monitor | model::mmm_control;
 
 /// A file as one of MMM's programs names it.
@@ -132,7 +133,7 @@ MmmPrograms readers_of(const std::string& name)
     if (name.starts_with("mmm_agent")) {
         return model::mmm_agent;
     }
-    return MmmPrograms{0};
+    return model::is_description(name) ? model::mmm_description : MmmPrograms{0};
 }
 
 std::vector<ProgramFile> files_of(const std::string& cluster)
@@ -146,6 +147,10 @@ std::vector<LoadedFiles> check_directory(const std::string& directory, const Nam
 {
     const auto directories = search_path(directory);
     std::vector<LoadedFiles> all;
+    if (config::mmm_config_exists(
+            "cluster.conf", {directory.empty() ? own_directory : directory})) {
+        all.push_back(load_cluster_files({.directory = directory}, names));
+    }
     for (const auto& cluster : config::mmm_cluster_names(directories)) {
         all.push_back(load_all(
             present(files_of(cluster), directories), directories, names, Judge::every_program));
@@ -197,8 +202,8 @@ void add_new(std::vector<std::string>& list, const std::vector<std::string>& mor
 
 LoadedFiles load_cluster_files(const MmmFiles& files, const NameService& names)
 {
-    const ProgramFile description{"cluster.conf", 0};
-    const auto own_place = search_path(files.directory.empty() ? "/etc/mmm-ha" : files.directory);
+    const ProgramFile description{"cluster.conf", model::mmm_description};
+    const auto own_place = search_path(files.directory.empty() ? own_directory : files.directory);
     if (files.cluster.empty() && config::mmm_config_exists(description.name, own_place)) {
         return load_all({description}, own_place, names, Judge::one);
     }

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/db/connection.h"
+#include "lib/db/login_paths.h"
 #include "lib/model/server/applier_settings.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/tools/model/control/restart_changes.h"
@@ -194,7 +195,8 @@ private:
         if (!answer) {
             return Error(answer.error())
                 .during("could not query the server as root (if root has a password, put it into "
-                        "/root/.my.cnf)");
+                        "/root/.my.cnf; the temporary password of a new MySQL must first be "
+                        "changed by ALTER USER)");
         }
         // Distributions say more behind the version: "11.8.9-MariaDB-0+deb13u1 from Debian".
         const auto words = split(*answer);
@@ -277,7 +279,8 @@ private:
                 return std::ranges::find(lines, account) != lines.end();
             });
         situation_.lets_agent_in = bool(host_.run(
-            {installation_.client,
+            {std::string(db::without_login_paths),
+             installation_.client,
              "--defaults-file=/dev/stdin",
              cat("--socket=", socket_),
              "--execute=SELECT 1"},
@@ -822,6 +825,7 @@ Outcome prepare_host(
         outcome.messages.push_back(warning);
     }
     add_new(outcome.messages, situation->certificates.warnings);
+    add_new(outcome.messages, warnings_of_upgrades(host, situation->series));
     if (wish.yes) {
         outcome.text.insert(0, text);
     }

@@ -13,6 +13,7 @@
 #include "lib/tools/setup/host_plan.h"
 
 #include <algorithm>
+#include <csignal>
 
 namespace mmm::config_tool {
 
@@ -21,6 +22,30 @@ namespace {
 constexpr std::chrono::seconds statement_limit{60};
 constexpr std::chrono::seconds catch_up_limit{120};
 constexpr std::chrono::milliseconds link_pause{50};
+
+/// Ctrl-C and a closed terminal take effect only when this has gone.
+class SignalsPutOff {
+public:
+    SignalsPutOff()
+    {
+        sigset_t signals{};
+        ::sigemptyset(&signals);
+        for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) {
+            ::sigaddset(&signals, signal);
+        }
+        ::pthread_sigmask(SIG_BLOCK, &signals, &before_);
+    }
+
+    SignalsPutOff(const SignalsPutOff&) = delete;
+    SignalsPutOff(SignalsPutOff&&) = delete;
+    SignalsPutOff& operator=(const SignalsPutOff&) = delete;
+    SignalsPutOff& operator=(SignalsPutOff&&) = delete;
+
+    ~SignalsPutOff() { ::pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
+
+private:
+    sigset_t before_{};
+};
 
 /// Replaces the link of one server.
 class LinkChange {
@@ -218,6 +243,7 @@ Result<> adapt_server(
     }
     LinkChange link(settings, **server, *connection);
     RETURN_IF_ERROR(link.catch_up(source->name));
+    const SignalsPutOff until_replication_runs;
     RETURN_IF_ERROR(
         mysql::stop_replica(**server, mysql::Threads::both, mysql::ServerAt::other_host));
     if (is_primary && facts.uses_gtid) { // its agent makes the ring anew

@@ -38,10 +38,23 @@ std::string plain_path(std::string_view path)
 }
 
 /// The last value of an option, if that is an absolute path.
-std::string place_in(const model::OptionList& options, std::string_view name, const char* otherwise)
+std::string
+place_in(const model::OptionList& options, std::string_view name, const std::string& otherwise)
 {
     const auto found = model::last_value(options, name).value_or("");
     return plain_path(found.starts_with('/') ? found : otherwise);
+}
+
+/// Newer packages of MariaDB have another one than /var/lib/mysql, and no option file names it.
+std::string compiled_datadir(ThisHost& host, const std::string& program)
+{
+    for (const auto& line :
+         split(host.run({program, "--no-defaults", "--verbose", "--help"}).value_or(""), "\n")) {
+        if (const auto words = split(line); words.size() == 2 && words[0] == "datadir") {
+            return words[1];
+        }
+    }
+    return usual_datadir;
 }
 
 std::string
@@ -77,7 +90,9 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         };
     add("mysql_cnf", option_file, usual_option_file);
     add("mysql_binary", program, is_debian ? usual_program : ""); // our RPMs have another default
-    add("mysql_datadir", place_in(options, "datadir", usual_datadir), usual_datadir);
+    add("mysql_datadir",
+        place_in(options, "datadir", compiled_datadir(host, program)),
+        usual_datadir);
     add("mysql_socket",
         place_in(options, "socket", is_debian ? usual_socket : socket_of_rpms),
         usual_socket);

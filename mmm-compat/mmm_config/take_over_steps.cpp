@@ -12,6 +12,7 @@
 #include "lib/model/host/joining_mark.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
+#include "lib/node/login_keeper.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/host_hand_over.h"
@@ -297,6 +298,14 @@ private:
             const auto facts = servers_.ask_server(database_, primary_);
             return facts && facts->semi_sync.replicas > 0 && facts->semi_sync.source_active;
         };
+        // A server that has stopped waiting for replicas begins again at the next event that one
+        // acknowledges, and no client may be writing.
+        if (const auto facts = servers_.ask_server(database_, primary_);
+            facts && facts->semi_sync.source_enabled && !facts->semi_sync.source_active) {
+            auto connection = mysql::log_in(settings, primary_, Deadline::after(step_limit));
+            RETURN_IF_ERROR(connection);
+            RETURN_IF_ERROR(connection->execute("FLUSH LOCAL BINARY LOGS"));
+        }
         // Without the parameter the writer itself waits for the right moment.
         if (settings.durability == model::Durability::lossless && !settings.continues_alone &&
             !settings.is_durability_default &&

@@ -188,7 +188,7 @@ Result<> LiveRehearsal::kill_server(const model::LossSituation& now, Deadline de
         return system_error("find the server's process");
     }
     const auto process = process_handle(peer.pid);
-    const auto open = connection->query("SELECT @@global.read_only = 0 AS is_open");
+    const auto open = connection->query("SELECT @@global.read_only IN ('0', 'OFF') AS is_open");
     if (!open || open->text(0, "is_open") != "1") {
         return Error{Errc::conflict, "the server of this host is not the writer any more"};
     }

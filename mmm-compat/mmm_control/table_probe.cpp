@@ -294,8 +294,8 @@ Result<> check_probe_login(const ProbeLogin& login, const model::HostFacts& writ
     RETURN_IF_ERROR(connection);
     const auto privileges = db::read_privileges(*connection);
     RETURN_IF_ERROR(privileges);
-    const auto server =
-        connection->query("SELECT @@global.server_id AS id, @@global.read_only = 0 AS is_open");
+    const auto server = connection->query(
+        "SELECT @@global.server_id AS id, @@global.read_only IN ('0', 'OFF') AS is_open");
     RETURN_IF_ERROR(server);
     if (const auto mighty = model::privilege_beyond_read_only(*privileges); !mighty.empty()) {
         return Error{

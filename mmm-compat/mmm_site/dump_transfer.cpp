@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/db/login_paths.h"
 #include "lib/model/following/follow_source.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/server/local_changes.h"
@@ -93,6 +94,7 @@ dump_command(const ThisSite& site, const DumpOrder& order, DumpedDefinitions par
     const auto& settings = site.settings;
     const auto source = model::parse_outside_source(settings.source).value_or({});
     auto argv = program("mariadb-dump", "mysqldump");
+    argv.insert(argv.begin(), {"/usr/bin/env", std::string(db::without_login_paths)});
     argv.insert(
         argv.end(),
         {cat("--defaults-file=", copies::child_options),
@@ -327,8 +329,8 @@ Result<> dump_definitions(const ThisSite& site, const model::ServerSeries& sourc
         if (order.schemas.empty()) {
             continue;
         }
-        const auto login =
-            copies::secret_file(copies::secret_options("client", site.accounts.agent));
+        const auto login = copies::secret_file(
+            copies::secret_options("client", site.accounts.agent), site.settings.socket);
         RETURN_IF_ERROR(login);
         const auto gather = [&](int dump) {
             return copies::read_to_end(dump, copies::was_told_to_end, [&](std::string_view piece) {

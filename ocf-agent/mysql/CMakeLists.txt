@@ -4,7 +4,7 @@ mmm_agent(mysql
         cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp monitor_look.cpp notify.cpp
         promote.cpp start.cpp stop.cpp validate_all.cpp
         server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
-        server/server_log.cpp server/server_process.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
+        server/server_log.cpp server/server_process.cpp server/site_environment.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
         memory/first_commit.cpp memory/kept_attributes.cpp host/notes_watch.cpp memory/events.cpp memory/recorder.cpp
         host/defects.cpp host/disk_report.cpp host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp host/promise_watch.cpp

@@ -19,6 +19,7 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/site_environment.h"
 #include "ocf-agent/mysql/server/unfinished_work.h"
 #include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/closing.h"
@@ -231,6 +232,7 @@ ocf::Outcome stop(const ocf::Call& call)
     if (const auto pid = find_server(settings);
         pid && !is_out_of_reach(settings, *pid) &&
         !is_noted_as_hung(call.environment.resource, *pid)) {
+        keep_site_environment(settings, *pid);
         drain_before_stop(settings, *pid);
     }
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {

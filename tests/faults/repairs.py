@@ -6,6 +6,7 @@ import re
 from faults.breakages import DATA
 from faults.scenario import BOTH, LOSSLESS, scenario
 from faults.stale_views import status_of
+from support.lab_cluster import renaming
 
 
 @scenario(servers=BOTH, longest=10)
@@ -76,14 +77,12 @@ def the_administrators_connection_is_taken_too(scene):
 def an_account_is_changed_back_before_its_host_has_looked(scene):
     """A login to the other master fails in the moment in which its account has another name: the warning ends."""
     other = scene.other
-    account = scene.sql(other, "SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.user "
-                               "WHERE Repl_slave_priv = 'Y' AND Super_priv = 'N' AND User NOT LIKE '%agent%'")
     scene.wait_for("a first look", lambda: 'value=""' not in scene.shell(
         other, "attrd_updater --query --name mmm-accounts-mysql || echo 'value=\"\"'"), 60)
     assert scene.signal(other, "STOP", "mmm-tries")
-    scene.sql(other, f"SET sql_log_bin = 0; RENAME USER {account} TO away")
+    scene.sql(other, f"SET sql_log_bin = 0; {renaming('mmm_replication', 'away')}")
     scene.why_says("needs a new login to", other)
-    scene.sql(other, f"SET sql_log_bin = 0; RENAME USER away TO {account}")
+    scene.sql(other, f"SET sql_log_bin = 0; {renaming('away', 'mmm_replication')}")
     scene.signal(other, "CONT", "mmm-tries")
     scene.why_is_silent_on("needs a new login to")
 

@@ -65,7 +65,7 @@ def the_writer_refuses_new_clients_in_many_ways(scene):
     trigger = ("CREATE TRIGGER app.unheard_of BEFORE INSERT ON app.heartbeat FOR EACH ROW "
                "SIGNAL SQLSTATE '45000' SET MYSQL_ERRNO = {}, MESSAGE_TEXT = '{}'")
     refusals = (
-        ("SET GLOBAL init_connect = 'DO no_such_function()'", "SET GLOBAL init_connect = ''", "canary"),
+        ("SET GLOBAL init_connect = 'DO no_such_function()'", "SET GLOBAL init_connect = ''", "command failed"),
         ("ALTER USER canary ACCOUNT LOCK", "ALTER USER canary ACCOUNT UNLOCK", "is locked"),
         ("ALTER USER canary IDENTIFIED BY 'Other-4711'", "ALTER USER canary IDENTIFIED BY 'Canary-4711'", "denied"),
         ("ALTER USER canary WITH MAX_UPDATES_PER_HOUR 1",
@@ -133,7 +133,7 @@ def the_writer_can_start_no_thread(scene):
     scene.shell(writer, "setpriv --reuid=mysql --regid=mysql --clear-groups "
                         "prlimit --nproc=1: --pid $(pidof mariadbd mysqld)")
     is_critical(scene, "writes_failing", "thread", f"mmm_control switchover --now {scene.other}")
-    is_one_finding(scene, "1135", 20)
+    is_one_finding(scene, "new thread", 20)
     scene.note(scene.control("switchover", "--now", scene.other))
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()

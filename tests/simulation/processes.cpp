@@ -22,6 +22,7 @@
 #include "ocf-agent/mysql/server/server_log.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/server_work.h"
+#include "ocf-agent/mysql/server/site_environment.h"
 #include "ocf-agent/mysql/steps/fault_point.h"
 #include "ocf-agent/mysql/steps/worker_care.h"
 #include "tests/simulation/world.h"
@@ -229,6 +230,11 @@ BusyWatch::BusyWatch(pid_t /*server*/, Deadline /*deadline*/, std::function<void
 
 HangWatch::HangWatch(
     const std::string& /*resource*/, pid_t /*server*/, std::function<void()> /*handler*/)
+{
+}
+
+// site_environment.h: the simulated servers have none.
+void keep_site_environment(const Settings& /*settings*/, pid_t /*server*/)
 {
 }
 

@@ -97,7 +97,7 @@ private:
         host.refusal = host.promotion_score == score::never ? host.last_refusal : "";
         host.promoted = host.promoted || is_forgotten_writer(host);
         // Such a promotion succeeds for Pacemaker, which demotes the host next.
-        host.promoted = host.promoted && host.refusal.empty();
+        host.promoted = host.promoted && host.last_refusal.empty();
         if (host.promoted) {
             host.commit_wait = CommitWait::parse(reported("waiting"));
         }

@@ -94,6 +94,20 @@ Result<> check(const ServerSeries& series, const AccountNames& names)
                 "\" is not a valid host for an account; give addresses like "
                 "192.168.0.65,192.168.0.66")};
     }
+    for (const auto& host : split(names.network, ", ")) {
+        // Only MySQL 8 matches a prefix length. The others take the account, which then matches no
+        // host.
+        const auto slash = host.find('/');
+        if (slash != std::string::npos && host.find('.', slash) == std::string::npos &&
+            !series.has(Capability::data_dictionary)) {
+            return Error{
+                Errc::bad_parameter,
+                cat(series.to_text(),
+                    " matches no prefix length as in \"",
+                    host,
+                    "\"; give the addresses, or a netmask like 192.168.0.0/255.255.255.0")};
+        }
+    }
     return {};
 }
 

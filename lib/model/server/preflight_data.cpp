@@ -161,6 +161,13 @@ data_faults(const PreflightHost& self, const std::vector<PreflightHost>& peers)
             cat(tell("lacks data of ", alike, tables), way_to_fill({self.name}, alike.master)));
     }
     for (const auto& [tables, alike] : lack_mine) {
+        // What a master has too is no fault of this slave. The hosts that lack it are told so.
+        const auto has_it = [&](const PreflightHost& peer) {
+            return peer.is_master && has_told(peer) && lacking(peer, self).empty();
+        };
+        if (!self.is_master && std::ranges::any_of(peers, has_it)) {
+            continue;
+        }
         lines.push_back(
             cat(tell("has data that is missing on ", alike, tables),
                 way_to_fill(alike.hosts, self.is_master ? self.name : "")));

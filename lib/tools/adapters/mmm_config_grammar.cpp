@@ -4,6 +4,7 @@
 #include "lib/base/saved_text.h"
 #include "lib/base/text.h"
 #include "lib/tools/adapters/mmm_config_file.h"
+#include "lib/tools/model/mmm_files/typed_value.h"
 
 #include <algorithm>
 #include <optional>
@@ -45,11 +46,8 @@ struct Tag {
 /// takes all of the line.
 std::string_view what_is_odd(std::string_view value)
 {
-    for (auto hash = value.find('#'); hash != std::string_view::npos;
-         hash = value.find('#', hash + 1)) {
-        if (hash > 0 && mmm_blanks.find(value[hash - 1]) != std::string_view::npos) {
-            return "a comment after it";
-        }
+    if (model::without_comment(value) != value) {
+        return "a comment after it";
     }
     if (const auto look_alike = find_look_alike(value); !look_alike.empty()) {
         return look_alike;
@@ -159,7 +157,7 @@ private:
             return;
         }
         if (line.front() == '<') {
-            read_tag(line);
+            read_tag(is_ours_ ? model::without_comment(line) : line);
         } else {
             // A name with a blank behind it has an empty value.
             const bool has_value = mmm_blanks.find(whole.back()) != std::string_view::npos ||
@@ -249,9 +247,13 @@ private:
 
     void read_directive(std::string_view line, bool has_value)
     {
-        const auto end = std::min(line.find_first_of(mmm_blanks), line.size());
-        const auto name = line.substr(0, end);
-        const auto value = trim(line.substr(end), mmm_blanks);
+        const auto end =
+            std::min(line.find_first_of(cat(mmm_blanks, is_ours_ ? "=" : "")), line.size());
+        const auto name =
+            is_ours_ ? to_lower(line.substr(0, end)) : std::string(line.substr(0, end));
+        const bool has_sign = line.substr(end).starts_with('=');
+        const auto value = trim(line.substr(end + (has_sign ? 1 : 0)), mmm_blanks);
+        has_value = has_value || has_sign;
         const auto section = in_section_ ? section_ : MmmSection::top;
         if (!is_name(name) || !has_value) {
             wrong_line(why_no_directive(name, has_value));
@@ -308,8 +310,50 @@ private:
         return cat("The value of ", name, " has ", odd, ", which MMM reads as part of the value, ");
     }
 
+    void read_typed_value(const model::MmmDirective& row, std::string_view text)
+    {
+        const auto typed = model::read_typed_value(row, text);
+        const auto look_alike =
+            typed && row.taken_over ? find_look_alike(typed->value) : std::string_view();
+        if (!typed || !look_alike.empty()) {
+            into_.errors.push_back(
+                cat("The value of ",
+                    row.name,
+                    " ",
+                    typed ? cat("has ", look_alike) : typed.error().message,
+                    ", ",
+                    place()));
+            return;
+        }
+        // MMM's files override each other's lines on purpose, and cluster.conf may be made of them.
+        const auto earlier =
+            std::ranges::find_if(into_.assignments, [&](const model::MmmAssignment& each) {
+                return row.is_ours && !in_section_ && each.directive == row.name &&
+                       each.value != typed->value;
+            });
+        if (earlier != into_.assignments.end()) {
+            into_.errors.push_back(
+                cat("The value of ",
+                    row.name,
+                    " contradicts line ",
+                    earlier->line,
+                    "; keep one of the two, ",
+                    place()));
+            return;
+        }
+        add(row.name, typed->value);
+        if (!typed->port.empty()) {
+            add("mysql_port", typed->port);
+        }
+    }
+
     void read_value(const model::MmmDirective& row, std::string_view value)
     {
+        // A password may have any characters, so it is never changed.
+        if (is_ours_ && !model::is_mmm_secret(row.name)) {
+            read_typed_value(row, value);
+            return;
+        }
         const auto odd = row.taken_over ? what_is_odd(value) : std::string_view{};
         if (odd.empty()) {
             add(row.name, value);
@@ -336,6 +380,7 @@ private:
     const std::string& file_;
     const MmmInclude& include_;
     MmmFileContents& into_;
+    bool is_ours_ = model::is_description(file_);
     int line_ = 0;
     int opened_ = 0; ///< line of the section's beginning
     int nested_ = 0; ///< sections inside the section, which MMM does not know

@@ -126,7 +126,8 @@ Result<> take_by_tool(
     RETURN_IF_ERROR(settings);
     // In front, so that a number in the option file counts more than ours.
     const auto threads = cat("[", group, "]\nparallel=", threads_for_copy(server), "\n");
-    const auto options = secret_file(threads + *settings + secret_options(group, server.account));
+    const auto options =
+        secret_file(threads + *settings + secret_options(group, server.account), server.socket);
     RETURN_IF_ERROR(options);
     const auto notes_source = can_note_its_source(server, way);
     RETURN_IF_ERROR(notes_source);

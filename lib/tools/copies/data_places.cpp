@@ -257,14 +257,7 @@ Result<DataPlaces> places_of(const LocalServer& server)
     const auto files = read_server_files(server);
     RETURN_IF_ERROR(files);
     if (!files->data_elsewhere.empty()) {
-        return Error{
-            Errc::refused,
-            cat("the server keeps parts of its data outside of ",
-                server.datadir,
-                " (",
-                join(files->data_elsewhere, ", "),
-                "): mmm-ha can replace only data that is inside the data directory; first move "
-                "those parts into it, and change my.cnf to match")};
+        return Error{Errc::refused, model::why_no_copy(files->data_elsewhere, server.datadir)};
     }
     places.logs = logs_elsewhere(*files);
     places.folders = folders_inside(*files);

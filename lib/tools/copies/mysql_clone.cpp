@@ -167,6 +167,27 @@ std::string clone_statement(
         " REQUIRE SSL");
 }
 
+/// CLONE refuses a recipient whose settings of these differ, though they change nothing of the
+/// copy.
+Result<> take_character_sets(db::Connection& recipient, const CloneDonor& donor)
+{
+    auto connection = db::Connection::open(
+        {.socket = {}, .address = donor.address, .port = donor.port, .tls = db::Tls::required},
+        donor.account,
+        Deadline::after(end_limit));
+    const auto rows =
+        connection
+            ? connection->query(
+                  "SELECT @@global.collation_server AS c, @@global.character_set_filesystem AS f")
+            : connection.error();
+    RETURN_IF_ERROR(rows);
+    return recipient.execute(
+        cat("SET GLOBAL collation_server=",
+            recipient.quoted(rows->text(0, "c")),
+            ", GLOBAL character_set_filesystem=",
+            recipient.quoted(rows->text(0, "f"))));
+}
+
 Result<> clone_with(
     ScratchServer& scratch,
     const CloneDonor& donor,
@@ -183,6 +204,7 @@ Result<> clone_with(
             watching->quoted(cat(donor.address, ":", donor.port)),
             ", GLOBAL clone_max_network_bandwidth=",
             bandwidth_of(donor))));
+    static_cast<void>(take_character_sets(*watching, donor)); // else CLONE says what is wrong
     auto statement = clone_statement(*watching, donor, directory);
     Cloning cloning(std::move(*cloning_connection), std::move(statement));
     bool was_ended = false;

@@ -11,9 +11,10 @@
 #include "lib/tools/copies/file_moves.h"
 
 #include <fcntl.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+#include <cstdlib>
 
 namespace mmm::copies {
 
@@ -98,11 +99,11 @@ Result<std::string> settings_for_tool(const std::string& path)
     return flattened_options(path, 0);
 }
 
-Result<Fd> secret_file(const std::string& text)
+Result<Fd> secret_file(const std::string& text, const std::string& socket)
 {
-    Fd file(::memfd_create("mmm-options", MFD_CLOEXEC));
-    // Such a file begins writable for all, and the tools ignore an option file that is.
-    if (!file.valid() || ::fchmod(file.get(), S_IRUSR | S_IWUSR) != 0 ||
+    auto name = socket + ".options-XXXXXX";
+    Fd file(::mkostemp(name.data(), O_CLOEXEC));
+    if (!file.valid() || ::unlink(name.c_str()) != 0 ||
         ::write(file.get(), text.data(), text.size()) != static_cast<ssize_t>(text.size()) ||
         ::lseek(file.get(), 0, SEEK_SET) != 0) {
         return system_error("pass the user name and password to the tool");

@@ -22,6 +22,8 @@ std::string secret_options(const std::string& group, const db::Account& account)
 /// read those files. The passwords of clients are left out. Errors: a file cannot be read.
 Result<std::string> settings_for_tool(const std::string& path);
 
-Result<Fd> secret_file(const std::string& text);
+/// A file without a name, which only its owner may read. It is made beside the server's socket,
+/// since SELinux lets the copying tools read only what the server may read.
+Result<Fd> secret_file(const std::string& text, const std::string& socket);
 
 } // namespace mmm::copies

@@ -18,16 +18,6 @@ namespace {
 
 constexpr std::chrono::milliseconds defaults_limit{10000};
 
-constexpr std::array<std::string_view, 8> data_options{
-    "innodb_data_home_dir",
-    "innodb_log_group_home_dir",
-    "innodb_undo_directory",
-    "aria_log_dir_path",
-    "rocksdb_datadir",
-    "rocksdb_wal_dir",
-    "tokudb_data_dir",
-    "tokudb_log_dir"};
-
 /// Where the program has its own files, and what is fixed for good when data is made.
 constexpr std::array<std::string_view, 7> options_for_good{
     "basedir",
@@ -63,23 +53,6 @@ Result<model::OptionList> options_of(const LocalServer& server)
 
 } // namespace
 
-std::string within_datadir(std::string_view path, std::string_view datadir)
-{
-    while (datadir.ends_with('/')) {
-        datadir.remove_suffix(1);
-    }
-    if (path.starts_with(datadir) && path.substr(datadir.size()).starts_with('/')) {
-        path.remove_prefix(datadir.size());
-        path.remove_prefix(std::min(path.find_first_not_of('/'), path.size()));
-    } else if (path == datadir) {
-        path = {};
-    }
-    while (path.starts_with("./")) {
-        path.remove_prefix(2);
-    }
-    return std::string(path);
-}
-
 ServerFiles server_files_in(const model::OptionList& options, const LocalServer& server)
 {
     ServerFiles files;
@@ -107,11 +80,9 @@ ServerFiles server_files_in(const model::OptionList& options, const LocalServer&
             constexpr std::string_view of_a_file = "FILE:"; // file_key_management_filekey
             files.keys.push_back(within_datadir(
                 value.substr(value.starts_with(of_a_file) ? of_a_file.size() : 0), server.datadir));
-        } else if (
-            std::ranges::find(data_options, name) != data_options.end() && path.starts_with('/')) {
-            files.data_elsewhere.push_back(cat(name, "=", value));
         }
     }
+    files.data_elsewhere = model::data_outside(model::by_name(options), server.datadir);
     return files;
 }
 

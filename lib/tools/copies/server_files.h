@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/server/data_directory.h"
 #include "lib/model/server/server_options.h"
 #include "lib/tools/copies/local_server.h"
 
@@ -31,8 +32,7 @@ struct ServerFiles {
     std::string temporary_directory; ///< a path as above; empty where no option names it
 };
 
-/// Relative to the data directory when it is in there. Pure.
-std::string within_datadir(std::string_view path, std::string_view datadir);
+using model::within_datadir;
 
 /// Pure.
 ServerFiles server_files_in(const model::OptionList& options, const LocalServer& server);

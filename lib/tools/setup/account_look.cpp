@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
+#include "lib/db/login_paths.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
@@ -168,7 +169,8 @@ Result<std::string> ask_over_network(
     std::string_view statement)
 {
     return host.run(
-        {client,
+        {std::string(db::without_login_paths),
+         client,
          "--defaults-file=/dev/stdin",
          cat("--host=", other.text("ip")),
          cat("--port=", other.text("mysql_port")),

@@ -97,4 +97,20 @@ Result<std::string> find_settings_path(ThisHost& host, const Installation& insta
             " exists")};
 }
 
+std::vector<std::string> warnings_of_upgrades(ThisHost& host, const model::ServerSeries& series)
+{
+    const auto says = [&](const std::vector<std::string>& argv, std::string_view word) {
+        return host.run(argv).value_or("").find(word) != std::string::npos;
+    };
+    if (series.family != model::ServerFamily::mysql ||
+        !host.exists("/usr/bin/unattended-upgrade") || says({"apt-mark", "showhold"}, "mysql") ||
+        says({"apt-config", "dump", "Unattended-Upgrade::Package-Blacklist"}, "mysql")) {
+        return {};
+    }
+    return {"warning: unattended-upgrades would upgrade MySQL outside the cluster, and leave its "
+            "package "
+            "half configured. Hold the server's packages (apt-mark hold), and upgrade them during "
+            "mmm_control restart --pause"};
+}
+
 } // namespace mmm::config_tool

@@ -3,6 +3,7 @@
 // How the database server is installed on this host.
 #pragma once
 
+#include "lib/model/server/server_version.h"
 #include "lib/tools/setup/this_host.h"
 
 #include <string>
@@ -37,5 +38,9 @@ Result<> disable_units(ThisHost& host, const std::vector<std::string>& units);
 
 /// The path of zz-mmm.cnf, which need not exist. Errors: bad_on_this_host without a folder for it.
 Result<std::string> find_settings_path(ThisHost& host, const Installation& installation);
+
+/// MySQL's package fails to configure while the cluster has its server, so it must not be upgraded
+/// behind the operator's back.
+std::vector<std::string> warnings_of_upgrades(ThisHost& host, const model::ServerSeries& series);
 
 } // namespace mmm::config_tool

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/db/mariadb_answers.h"
 #include "lib/db/mysql_answers.h"
+#include "lib/model/server/data_directory.h"
 
 #include <algorithm>
 
@@ -98,7 +99,11 @@ std::vector<SurveyQuestion> survey_questions(const model::ServerVersion& version
                         : "server_id read_only server_uuid gtid_mode gtid_executed gtid_purged")},
         {"variables",
          cat("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync%' OR Variable_name IN "
-             "('event_scheduler', 'max_binlog_size', '",
+             "('event_scheduler', 'max_binlog_size', 'datadir', '",
+             join(
+                 std::vector<std::string>(model::data_options.begin(), model::data_options.end()),
+                 "', '"),
+             "', '",
              join(model::judged_variables(), "', '"),
              "')")},
         {"link", std::string(is_mariadb ? "SHOW ALL SLAVES STATUS" : dialect.show_replica_status)},

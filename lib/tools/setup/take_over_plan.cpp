@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/data_directory.h"
 #include "lib/model/server/durability.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/server/version_rule.h"
@@ -89,6 +90,7 @@ public:
                 add_other(host, *primary);
             }
         }
+        check_data_directories();
         check_settings();
         check_second_copy();
         tell_of_outsiders();
@@ -399,6 +401,27 @@ private:
         }
         if (is_prepared_ && !lack.empty()) {
             refuse(host.name, " has ", lack, "; first, on that host: mmm_config host");
+        }
+    }
+
+    void check_data_directories()
+    {
+        for (const auto& host : hosts_) {
+            const auto datadir = host.server ? host.server->variable("datadir") : "";
+            const auto outside =
+                host.server
+                    ? model::data_outside(
+                          {host.server->variables.begin(), host.server->variables.end()}, datadir)
+                    : std::vector<std::string>();
+            if (!outside.empty()) {
+                const bool needs_copy = contains(plan_.empty_hosts, host.name);
+                (needs_copy ? plan_.obstacles : plan_.warnings)
+                    .push_back(
+                        cat(host.name,
+                            needs_copy ? " cannot get its copy: "
+                                       : " could not be cloned or restored: ",
+                            model::why_no_copy(outside, datadir)));
+            }
         }
     }
 

@@ -9,6 +9,8 @@
 #include "ocf-agent/mysql/checks/check_runner.h"
 #include "ocf-agent/mysql/host/package_care.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/site_environment.h"
 
 namespace mmm::mysql {
 
@@ -86,6 +88,9 @@ void run_monitor_checks(
         {{"variables", "the server's settings", any, 30s, 30s},
          [&](const ocf::Call&) {
              reopen_rotated_logs(settings);
+             if (const auto pid = find_server(settings)) {
+                 keep_site_environment(settings, *pid);
+             }
              return check_variables(resource, server, self);
          }},
         filter_of_master(self).empty() == has_told_of_filter);

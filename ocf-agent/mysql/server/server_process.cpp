@@ -19,6 +19,7 @@
 #include "ocf-agent/mysql/server/first_statements.h"
 #include "ocf-agent/mysql/server/killed_process.h"
 #include "ocf-agent/mysql/server/server_log.h"
+#include "ocf-agent/mysql/server/site_environment.h"
 
 #include <climits>
 
@@ -260,13 +261,15 @@ std::vector<std::string> server_arguments(const Settings& settings, Recovery rec
 }
 
 /// What the cluster told the agent is not the server's business (and would linger in it).
-std::vector<std::string> server_environment()
+std::vector<std::string> server_environment(std::vector<std::string> variables)
 {
-    std::vector<std::string> variables;
     for (char** variable = environ; *variable != nullptr; ++variable) {
         const std::string_view text = *variable;
-        if (!text.starts_with("OCF_") && !text.starts_with("HA_") && !text.starts_with("PCMK_") &&
-            text != db::without_system_certificates) {
+        const bool is_replaced = std::ranges::any_of(variables, [&](const std::string& each) {
+            return each.starts_with(text.substr(0, text.find('=') + 1));
+        });
+        if (!is_replaced && !text.starts_with("OCF_") && !text.starts_with("HA_") &&
+            !text.starts_with("PCMK_") && text != db::without_system_certificates) {
             variables.emplace_back(text);
         }
     }
@@ -330,12 +333,13 @@ Result<pid_t> launch_server(const Settings& settings, Recovery recovery)
             cat("the server starts, but its output is not kept: ", output.error().message));
     }
     raise_limits();
+    const auto user = user_to_start_as(settings);
     // Pacemaker kills an agent's process group at a time-out, and the server must live on.
     return start_detached(
         server_arguments(settings, recovery),
-        server_environment(),
+        server_environment(site_environment(settings, user.empty())),
         output ? output->get() : -1,
-        user_to_start_as(settings));
+        user);
 }
 
 bool is_out_of_reach(const Settings& settings, pid_t pid)

@@ -63,17 +63,27 @@ protected:
             cat("node {\n ring0_addr: ", address, "\n name: ", name, "\n}\n");
     }
 
+    /// A setting at the top may stand only once.
+    [[nodiscard]] std::string text_with(const std::string& lines) const
+    {
+        auto kept = split(text, "\n");
+        std::erase_if(kept, [&](const std::string& line) {
+            const auto name = line.substr(0, line.find(' ') + 1);
+            return name.size() > 1 && !name.starts_with('<') && lines.starts_with(name);
+        });
+        return cat(join(kept, "\n"), "\n", lines, "\n");
+    }
+
     Outcome diff_with(const std::string& lines)
     {
-        const auto wanted = wanted_by(cat(text, lines, "\n"));
+        const auto wanted = wanted_by(text_with(lines));
         EXPECT_THAT(wanted.errors, testing::IsEmpty());
         return show_difference(wanted, host, *this, true);
     }
 
     Outcome apply_with(const std::string& lines)
     {
-        return apply(
-            wanted_by(cat(text, lines, "\n")), {{}, true, true}, host, *this, preflight, {});
+        return apply(wanted_by(text_with(lines)), {{}, true, true}, host, *this, preflight, {});
     }
 
     /// Without `steps` the change must be carried out.
@@ -119,6 +129,12 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
         {"cluster_name", {"other", "cluster_name mmm"}},
         {"quorum_device", {"arbiter=192.168.0.60", "then mmm_config cluster"}},
         {"voter", {"arbiter=192.168.0.60", "pcs cluster node add arbiter"}},
+        {"drain_timeout", {"2s"}},
+        {"acknowledgement_timeout", {"700"}},
+        {"events", {"false"}},
+        {"bystanders", {"slave1"}},
+        {"tls_cert", {"/srv/certificate\ntls_key /srv/key"}},
+        {"tls_key", {"/srv/key\ntls_cert /srv/certificate"}},
         {"source", {"192.168.1.70"}},
         {"gtid_mode", {"off", "mmm_config leave"}},
         {"watchdog", {"/dev/watchdog1", "pcs stonith sbd enable"}},

@@ -152,9 +152,11 @@ TEST(TheReference, ListsEachSettingOfClusterConf)
                 section += cat(" ", each.section_name);
             }
         }
-        const auto values = row.type == model::MmmType::choice
-                                ? join(split(row.choices), ", ")
-                                : types.at(static_cast<std::size_t>(row.type));
+        constexpr std::array units{"", "time (s)", "time (ms)"};
+        const auto values =
+            row.unit != model::MmmUnit::none     ? units.at(static_cast<std::size_t>(row.unit))
+            : row.type == model::MmmType::choice ? join(split(row.choices), ", ")
+                                                 : types.at(static_cast<std::size_t>(row.type));
         const auto [usual, meaning] = effect_of(row);
         table += markdown_row({section, as_code(row.name), values, as_code(usual), meaning});
     }

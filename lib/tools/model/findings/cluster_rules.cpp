@@ -134,11 +134,14 @@ void check_fencing_set_up(Review& at)
     const auto fencing = view_fencing(at.view);
     const auto& properties = at.view.configuration.properties;
     if (!fencing.enabled) {
-        const std::string fact = "fencing is off (stonith-enabled=false)";
+        // Pacemaker 3 has a second name, which counts more.
+        const auto* name =
+            properties.contains("fencing-enabled") ? "fencing-enabled" : "stonith-enabled";
+        const auto fact = cat("fencing is off (", name, "=false)");
         at.add({"cluster",
                 cat(fact,
                     ": a lost host may keep accepting writes while another host is made writable"),
-                "configure a fencing device, then pcs property set stonith-enabled=true"})
+                cat("configure a fencing device, then pcs property set ", name, "=true")})
             .shown = fact;
         return;
     }

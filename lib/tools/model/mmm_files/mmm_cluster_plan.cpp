@@ -48,6 +48,8 @@ constexpr std::array places_if_given{
     MmmParameter{MmmSection::host, "", "mysql_binary", "binary", ""},
     MmmParameter{MmmSection::host, "", "mysql_datadir", "datadir", ""},
     MmmParameter{MmmSection::host, "", "mysql_socket", "socket", ""},
+    MmmParameter{MmmSection::host, "", "mysql_user", "user", ""},
+    MmmParameter{MmmSection::host, "", "mysql_log", "log", ""},
 };
 
 const std::vector<OperationSpec>& database_operations()
@@ -91,7 +93,20 @@ const MmmValues& values_of(const MmmConfig& config, const MmmParameter& row)
 
 /// A description without such a line leaves the parameter to the operator.
 constexpr std::array parameters_if_given{
-    "durability", "without_replica", "rebuild", "drain_timeout", "max_failover_time"};
+    "durability",
+    "without_replica",
+    "rebuild",
+    "drain_timeout",
+    "max_failover_time",
+    "acknowledgement_timeout",
+    "disk_timeout",
+    "lease",
+    "events",
+    "bystanders",
+    "tls_ca",
+    "tls_cert",
+    "tls_key",
+    "additional_parameters"};
 
 class Planner {
 public:
@@ -175,10 +190,14 @@ private:
         }
         for (const auto* name : parameters_if_given) {
             if (config_.top.given(name)) {
-                mysql.parameters.emplace_back(name, config_.top.text(name));
+                const bool is_list = find_mmm_directive(MmmSection::top, name)->is_list();
+                mysql.parameters.emplace_back(
+                    name, is_list ? join(config_.top.list(name), " ") : config_.top.text(name));
+                plan_.places[name] = config_.top.place(name);
             }
         }
-        if (const auto lease = timing_of(config_).lease; lease != timing_for(usual_silence).lease) {
+        if (const auto lease = timing_of(config_).lease;
+            !config_.top.given("lease") && lease != timing_for(usual_silence).lease) {
             mysql.parameters.emplace_back("lease", cat(lease.count()));
         }
         if (config_.monitor.text("mode") == "wait") {
@@ -259,6 +278,7 @@ private:
         const auto value = values.text(row.directive);
         if ((values.given(row.directive) || row.keeps_default) && value != row.agent_default) {
             into.emplace_back(row.parameter, value);
+            plan_.places[std::string(row.parameter)] = values.place(row.directive);
         }
     }
 

@@ -6,6 +6,7 @@
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +40,8 @@ struct MmmClusterPlan {
     std::vector<std::string> errors;
     /// What is done otherwise than in MMM, or by somebody else.
     std::vector<std::string> warnings;
+    /// Where the files say what a parameter of the database has.
+    std::map<std::string, MmmPlace, std::less<>> places = {};
 };
 
 /// The database is called "mysql", roles keep their names.

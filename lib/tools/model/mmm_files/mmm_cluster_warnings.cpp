@@ -53,7 +53,8 @@ void tell_checks(const MmmConfig& config, Lines& lines)
 {
     const auto& threads = config.check("rep_threads");
     const auto& backlog = config.check("rep_backlog");
-    if (threads.text("trap_period") != backlog.text("trap_period")) {
+    if (backlog.given("trap_period") &&
+        threads.text("trap_period") != backlog.text("trap_period")) {
         lines.push_back(
             cat("check->rep_backlog->trap_period is not used: both replication checks use the "
                 "trap_period of rep_threads (",
@@ -63,7 +64,8 @@ void tell_checks(const MmmConfig& config, Lines& lines)
     for (const auto* name : {"ping", "rep_threads", "rep_backlog"}) {
         const auto& values = config.check(name);
         for (const auto* directive : {"check_period", "timeout"}) {
-            if (values.text(directive) != config.check("mysql").text(directive)) {
+            if (values.given(directive) &&
+                values.text(directive) != config.check("mysql").text(directive)) {
                 lines.push_back(
                     cat("check->",
                         name,

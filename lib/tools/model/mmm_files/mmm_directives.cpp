@@ -16,6 +16,7 @@ namespace {
 using enum MmmType;
 using Section = MmmSection;
 
+constexpr MmmPrograms ours = mmm_description;
 constexpr MmmPrograms am = mmm_agent | mmm_monitor;
 constexpr MmmPrograms mc = mmm_monitor | mmm_control;
 constexpr MmmPrograms amt = mmm_agent | mmm_monitor | mmm_tools;
@@ -62,6 +63,7 @@ constexpr std::array table{
         .section = Section::top,
         .name = "max_kill_retries",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "10",
         .here = "parameter max_kill_retries of ocf:mmm:mysql",
         .taken_over = true},
@@ -123,6 +125,7 @@ constexpr std::array table{
         .section = Section::top,
         .name = "drain_timeout",
         .type = number,
+        .unit = MmmUnit::milliseconds,
         .default_value = "1000",
         .here = "parameter drain_timeout of ocf:mmm:mysql, and of the readers' addresses",
         .taken_over = true,
@@ -131,8 +134,76 @@ constexpr std::array table{
         .section = Section::top,
         .name = "max_failover_time",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "30",
         .here = "parameter max_failover_time of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "acknowledgement_timeout",
+        .type = number,
+        .unit = MmmUnit::milliseconds,
+        .default_value = "1000",
+        .here = "parameter acknowledgement_timeout of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "disk_timeout",
+        .type = number,
+        .unit = MmmUnit::seconds,
+        .default_value = "10",
+        .here = "parameter disk_timeout of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "lease",
+        .type = number,
+        .unit = MmmUnit::seconds,
+        .default_value = "10",
+        .here = "parameter lease of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "events",
+        .type = boolean,
+        .default_value = "true",
+        .here = "parameter events of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "bystanders",
+        .type = names,
+        .refers_to = Section::host,
+        .here = "parameter bystanders of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "tls_ca",
+        .here = "parameter tls_ca of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "tls_cert",
+        .here = "parameter tls_cert of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "tls_key",
+        .here = "parameter tls_key of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "additional_parameters",
+        .here = "parameter additional_parameters of ocf:mmm:mysql",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{
@@ -235,6 +306,7 @@ constexpr std::array table{
         .section = Section::top,
         .name = "watchdog_timeout",
         .type = number,
+        .unit = MmmUnit::seconds,
         .here = "the seconds after which the watchdog resets a host (SBD_WATCHDOG_TIMEOUT); "
                 "without this line it follows from max_silence",
         .taken_over = true,
@@ -243,6 +315,7 @@ constexpr std::array table{
         .section = Section::top,
         .name = "max_silence",
         .type = number,
+        .unit = MmmUnit::seconds,
         .here = "the seconds for which a host may stall without being fenced; without this line "
                 "Corosync's time-outs and the parameter lease stay as they are",
         .taken_over = true,
@@ -287,6 +360,7 @@ constexpr std::array table{
         .section = Section::monitor,
         .name = "ping_interval",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "1",
         .here = "parameter ping_interval of ocf:mmm:mysql",
         .taken_over = true},
@@ -294,6 +368,7 @@ constexpr std::array table{
         .section = Section::monitor,
         .name = "flap_duration",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "3600",
         .here = "parameter flap_duration of ocf:mmm:mysql",
         .taken_over = true},
@@ -308,6 +383,7 @@ constexpr std::array table{
         .section = Section::monitor,
         .name = "auto_set_online",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "0",
         .here = "parameter auto_set_online of ocf:mmm:mysql",
         .taken_over = true},
@@ -336,6 +412,7 @@ constexpr std::array table{
         .section = Section::monitor,
         .name = "wait_for_other_master",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "120",
         .here = "parameter wait_for_other_master of ocf:mmm:mysql",
         .taken_over = true},
@@ -344,14 +421,14 @@ constexpr std::array table{
         .section = Section::host,
         .name = "ip",
         .type = address,
-        .required_by = amt,
+        .required_by = amt | ours,
         .here = "parameter host_map of ocf:mmm:mysql",
         .taken_over = true},
     MmmDirective{
         .section = Section::host,
         .name = "mode",
         .type = choice,
-        .required_by = am,
+        .required_by = am | ours,
         .choices = "master slave",
         .here = "parameter masters of ocf:mmm:mysql",
         .taken_over = true},
@@ -445,6 +522,18 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::host,
+        .name = "mysql_user",
+        .here = "parameter user of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::host,
+        .name = "mysql_log",
+        .here = "parameter log of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::host,
         .name = "mysql_rcscript",
         .default_value = "/etc/init.d/mysql",
         .here = "the agent starts the server itself: parameter binary of ocf:mmm:mysql"},
@@ -523,7 +612,7 @@ constexpr std::array table{
         .section = Section::role,
         .name = "mode",
         .type = choice,
-        .required_by = mmm_monitor,
+        .required_by = mmm_monitor | ours,
         .choices = "balanced exclusive",
         .here = "one ocf:mmm:vip, or a globally unique clone of it",
         .taken_over = true},
@@ -531,7 +620,7 @@ constexpr std::array table{
         .section = Section::role,
         .name = "hosts",
         .type = names,
-        .required_by = mmm_monitor,
+        .required_by = mmm_monitor | ours,
         .refers_to = Section::host,
         .here = "location constraints that keep the role off all other hosts",
         .taken_over = true},
@@ -553,6 +642,7 @@ constexpr std::array table{
         .section = Section::check,
         .name = "check_period",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "5",
         .here = "parameter check_period of ocf:mmm:mysql",
         .taken_over = true},
@@ -560,6 +650,7 @@ constexpr std::array table{
         .section = Section::check,
         .name = "trap_period",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "10",
         .here = "parameter trap_period of ocf:mmm:mysql",
         .taken_over = true},
@@ -567,6 +658,7 @@ constexpr std::array table{
         .section = Section::check,
         .name = "timeout",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "2",
         .here = "parameter check_timeout of ocf:mmm:mysql",
         .taken_over = true},
@@ -580,6 +672,7 @@ constexpr std::array table{
         .section = Section::check,
         .name = "max_backlog",
         .type = number,
+        .unit = MmmUnit::seconds,
         .default_value = "60",
         .here = "parameter max_backlog of ocf:mmm:mysql",
         .taken_over = true},
@@ -684,6 +777,11 @@ const MmmDirective* find_mmm_directive(MmmSection section, std::string_view name
     const auto found = std::ranges::find_if(
         table, [&](const auto& row) { return row.section == section && row.name == name; });
     return found == table.end() ? nullptr : &*found;
+}
+
+bool is_description(std::string_view path)
+{
+    return path.substr(path.rfind('/') + 1) == "cluster.conf";
 }
 
 bool is_mmm_secret(std::string_view directive)

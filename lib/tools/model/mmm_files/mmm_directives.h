@@ -29,6 +29,10 @@ constexpr MmmPrograms mmm_agent = 1;
 constexpr MmmPrograms mmm_monitor = 2;
 constexpr MmmPrograms mmm_control = 4;
 constexpr MmmPrograms mmm_tools = 8;
+constexpr MmmPrograms mmm_description = 16; ///< our own programs, in cluster.conf
+
+/// True for cluster.conf, which has a looser grammar and stricter checks than MMM's files.
+bool is_description(std::string_view path);
 
 enum class MmmType : std::uint8_t {
     text,
@@ -41,10 +45,14 @@ enum class MmmType : std::uint8_t {
     choice     ///< one of `choices`
 };
 
+/// The unit of a time that is written as a bare number.
+enum class MmmUnit : std::uint8_t { none, seconds, milliseconds };
+
 struct MmmDirective {
     MmmSection section = MmmSection::top;
     std::string_view name;
     MmmType type = MmmType::text;
+    MmmUnit unit = MmmUnit::none;
     std::string_view default_value = {};
     MmmPrograms required_by = 0;
     /// Of a choice, separated by blanks.

@@ -5,6 +5,7 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/model/server/outside_source.h"
+#include "lib/model/writer/writer_lease.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 
@@ -135,6 +136,34 @@ public:
                         shown(peer->text("peer")),
                         "\"; two masters must name each other as peer"));
             }
+        }
+    }
+
+    /// Lines that are right by themselves.
+    void check_contradictions()
+    {
+        const auto& top = config_.top;
+        if (top.given("tls_cert") != top.given("tls_key")) {
+            wrong(
+                top,
+                top.given("tls_key") ? "tls_key" : "tls_cert",
+                "give both tls_cert and tls_key, or neither");
+        }
+        for (const auto& name : top.list("bystanders")) {
+            if (const auto* host = config_.host(name);
+                host != nullptr && host->text("mode") == "master") {
+                wrong_value(top, "bystanders", name, "is a master; name slaves only");
+            }
+        }
+        if (top.given("lease") && top.given("max_silence") &&
+            lease_against_token(
+                std::chrono::seconds(top.number("lease")), timing_of(config_).token)) {
+            wrong(
+                top,
+                "lease",
+                cat("it is too short for max_silence, which needs ",
+                    timing_of(config_).lease.count(),
+                    " seconds; remove this line"));
         }
     }
 
@@ -287,6 +316,7 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_cluster_name();
     faults.check_peers();
     faults.check_roles();
+    faults.check_contradictions();
     auto lines = std::move(faults).take();
     for (auto& line : vote_and_fencing_faults(config)) {
         lines.push_back(std::move(line));

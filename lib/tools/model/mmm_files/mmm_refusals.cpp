@@ -64,7 +64,7 @@ public:
     /// number.
     void check_peers()
     {
-        if (file_.ends_with("/cluster.conf")) {
+        if (is_description(file_)) {
             return;
         }
         for (const auto& host : config_.hosts) {
@@ -241,7 +241,7 @@ MmmFindings mmm_refusals(
     MmmPrograms programs,
     const std::string& file)
 {
-    constexpr MmmPrograms all = mmm_agent | mmm_monitor | mmm_control | mmm_tools;
+    constexpr MmmPrograms all = mmm_agent | mmm_monitor | mmm_control | mmm_tools | mmm_description;
     Validator validator(config, programs, file);
     validator.check_section(config.top);
     validator.check_section(config.monitor);
