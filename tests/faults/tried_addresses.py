@@ -93,7 +93,7 @@ def the_writer_refuses_new_clients_in_many_ways(scene):
 
 @scenario(servers=BOTH, longest=10)
 def the_writer_refuses_the_clusters_accounts(scene):
-    """The agent's account, and then that of replication, is locked on the writer: many checks fail, with one finding."""
+    """The agent's account, then that of replication, is locked on the writer: many checks fail, with one finding."""
     for user in ("mmm_agent", "mmm_replication"):
         scene.sql(scene.writer_, f"SET sql_log_bin = 0; ALTER USER {accounts_of(user)} ACCOUNT LOCK")
         is_one_finding(scene, "is locked", 45)

@@ -328,8 +328,8 @@ class Host:
                 if pid != self._holder.pid and _inode(f"/proc/{pid}/ns/pid") == namespace]
 
     def servers(self):
-        """Those of them that are living servers."""
-        return [pid for pid in self.processes() if _runs(pid, SERVER)]
+        """Those of them that are living servers. After a failed start the agent keeps asking the program for its options."""
+        return [pid for pid in self.processes() if _runs(pid, SERVER) and not _only_prints_options(pid)]
 
     def is_busy_in_the_background(self):
         """With the rest of a start or a stop."""
@@ -416,6 +416,12 @@ def _runs(pid, program):
     with contextlib.suppress(OSError):
         return os.readlink(f"/proc/{pid}/exe") == program
     return False
+
+
+def _only_prints_options(pid):
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", "rb") as file:
+        return b"--print-defaults" in file.read()
+    return True
 
 
 def _state(pid):

@@ -135,7 +135,7 @@ class AnAnnouncement(VipTest):
 
     def test_leaves_a_process_of_its_own_behind(self):
         self.do("start", ip=V4, nodad="true", arp_count=0, **FAST)
-        [pid] = wait_until(self.host.processes, "the announcer runs")
+        [pid] = wait_until(lambda: len(found := self.host.processes()) == 1 and found, "only the announcer runs")
         self.capture.wait_for(6, V4, "request", "reply")
         with open(f"/proc/{pid}/stat", encoding="ascii") as file:
             group, session = file.read().rpartition(")")[2].split()[2:4]
