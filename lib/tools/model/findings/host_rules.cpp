@@ -240,6 +240,18 @@ void check_quarantine(Review& at, const Host& host)
     }
 }
 
+std::optional<std::string> shared_identity(const Review& at, const Host& host)
+{
+    for (const auto& other : at.seen.servers) {
+        if (facts_from(at, host.name) != nullptr && other.facts && other.name != host.name) {
+            if (auto same = same_identity({at.seen.server(host.name), &other})) {
+                return same;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
 /// New data is advised only where the error, or another replica, shows that this host's data is of
 /// no use. Skipping a transaction is never advised.
 std::string way_to_replicate(const Review& at, const Host& host)
@@ -254,12 +266,8 @@ std::string way_to_replicate(const Review& at, const Host& host)
         return cat(look, " names the cause");
     }
     const auto* own = facts_from(at, host.name);
-    for (const auto& other : at.seen.servers) {
-        if (own != nullptr && other.facts && other.name != host.name) {
-            if (auto same = same_identity({at.seen.server(host.name), &other})) {
-                return *std::move(same);
-            }
-        }
+    if (auto same = shared_identity(at, host)) {
+        return *std::move(same);
     }
     const auto found = own != nullptr ? diagnose(*own) : Diagnosis();
     if (found.repair == Repair::apply_again || found.repair == Repair::fetch_again) {
