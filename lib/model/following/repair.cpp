@@ -24,8 +24,8 @@ constexpr std::array missing_objects{1008, 1032, 1049, 1051, 1054, 1091, 1146, 1
 /// One of those is there already, or a table has another definition.
 constexpr std::array objects_in_the_way{
     1007, 1050, 1060, 1061, 1062, 1304, 1359, 1396, 1451, 1535, 1677, 13146};
-/// The xid is unknown or in use, or MySQL has logged an XA transaction without a change.
-constexpr std::array states_of_xa{1397, 1440, 3898};
+/// The xid is unknown, or is in use.
+constexpr std::array states_of_xa{1397, 1440};
 
 bool is_among(const auto& numbers, int error)
 {
