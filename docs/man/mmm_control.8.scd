@@ -90,8 +90,8 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *switchover* [*--now*] [*--cold*] [*--json*] [_host_]
 	Makes _host_ the writer, or the master that a failover would choose, as *move_role* does. Waits for its first
-	commit, and prints for how long writes have paused. With *--now* a writer that lets no new connection in is killed,
-	as in a failover.
+	commit, and prints for how long writes have paused. With *--now* a writer that does not let the agent in is killed,
+	as in a failover; with durability=available that can lose its last commits.
 
 *why* [*--json*] [_host_]
 	Lists each problem with its cause and the next step, and its effects below it, then advice, then the writer and the failover

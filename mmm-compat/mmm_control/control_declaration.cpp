@@ -216,7 +216,12 @@ void ControlDeclaration::add_status_and_why()
         parsed_.verb = flag_ ? Verb::switchover_now : Verb::switchover;
         return true;
     });
-    add_option(switchover, now_option, &flag_);
+    add_option(
+        switchover,
+        {"--now",
+         "as for move_role; a writer that does not let the agent in is killed, which with "
+         "durability=available can lose its last commits"},
+        &flag_);
     add_cold(switchover);
     add_json(switchover);
     add_argument(switchover, "host", hosts());
