@@ -317,7 +317,11 @@ class Scene(LabCluster):
     def wait_back(self, node, within=120):
         """The host serves again, or is kept apart: then it is rebuilt in the end."""
         self.wait(f"mysqld={node}:up", within)
-        verdict = self.wait_for(f"{node} to be judged", lambda: self.lasting_verdict_on(node), within)
+        try:
+            verdict = self.wait_for(f"{node} to be judged", lambda: self.lasting_verdict_on(node), within)
+        except LabError as error:
+            told = [f"{name}={self.attribute(node, f'mmm-{name}-mysql')}" for name in ("state", "reason")]
+            raise LabError(f"{error}: {', '.join(told)}") from error
         if verdict == "AWAITING_RECOVERY":
             self.kept_apart.append(node)
             self.note(f"{node} kept apart: {self.attribute(node, 'mmm-reason-mysql')}")

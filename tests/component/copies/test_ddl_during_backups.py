@@ -39,8 +39,10 @@ class ABackup(TwoServers):
             for number in itertools.count():
                 for statement in round_of(number):
                     self.writer.sql("USE logs", statement)
+                    if not goes_on():  # asked at once: the backup's next attempt may begin before the round ends
+                        stop.set()
                     self.states[self.position(self.writer)] = self.rows(self.writer)
-                if stop.is_set() or not goes_on():
+                if stop.is_set():
                     return
         with concurrent.futures.ThreadPoolExecutor() as pool:
             worker = pool.submit(rush if without_pause else work)
