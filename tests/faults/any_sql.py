@@ -82,19 +82,17 @@ def generated_load(scene, features=None):
     scene.sql(scene.writer(), f"DROP DATABASE {SCHEMA}")
 
 
-def verdict_of_comparison(scene, node):
-    if any(scene.findings(code, node) for code in ("data_differs", "quarantined", "replication_stopped")):
-        return "needs new data"
-    return "ONLINE" if node not in scene.troubled_hosts() else None
+def is_known_to_differ(scene, node):
+    """A comparison has found that, or the applier has stopped at a table that was in doubt."""
+    reason, doubts = (scene.attribute(node, f"mmm-{name}-mysql") or "" for name in ("reason", "crashed"))
+    table = re.search(rf"applier error .* on table ({SCHEMA}\.\w+)", reason)
+    return "its data differs from" in reason or bool(table and table[1] in doubts)
 
 
 def welcome_back(scene, node):
     """A host that the cluster keeps apart gets new data, as `why` advises."""
     scene.writes_go_on(120)
-    scene.wait_back(node)
-    if node in scene.kept_apart and not scene.findings("quarantined", node):
-        if scene.wait_for(f"the comparison of {node}", lambda: verdict_of_comparison(scene, node), 120) == "ONLINE":
-            scene.kept_apart.remove(node)
+    scene.wait_back(node, is_apart=lambda: is_known_to_differ(scene, node))
     scene.rebuild_kept_apart()
     scene.wait_for("all hosts to be ONLINE", lambda: not scene.troubled_hosts(), 90)
     scene.wait("settled")

@@ -24,7 +24,7 @@ def application(scene, statements):
                         f"-p{password(scene, 'app')}", "-e", statements)
 
 
-def kill_writer_before_its_commit(scene, statement):
+def kill_writer_before_its_commit(scene, statement, comes_back=True):
     """The replicas get the statement, but their acknowledgements do not reach the writer."""
     others = ", ".join(ADDRESSES[node] for node in scene.nodes if node != scene.writer_)
     scene.run.stop()
@@ -39,7 +39,8 @@ def kill_writer_before_its_commit(scene, statement):
     scene.wait(f"writer={scene.other}")
     scene.start_client()
     scene.wait(f"replicates={scene.writer_}:{scene.other}", 90)
-    scene.wait(f"state={scene.writer_}:ONLINE")
+    if comes_back:
+        scene.wait(f"state={scene.writer_}:ONLINE")
 
 
 PREPARE = "XA START 'x'; INSERT INTO app.paid VALUES (1); XA END 'x'; XA PREPARE 'x'"
@@ -82,6 +83,16 @@ def the_writer_dies_between_a_truncate_and_its_log(scene):
     scene.shell(scene.writer_, "mysql -e 'SET sql_log_bin=0; TRUNCATE app.kept'; pkill -KILL -x 'mysqld|mariadbd'")
     is_found_to_differ(scene, scene.writer_, "app.kept")
     scene.sql(scene.other, "DROP TABLE app.kept")
+
+
+@scenario(moves=1)
+def the_writer_dies_in_a_commit_that_has_read_aria(scene):
+    """MariaDB logs it without an XID, so its recovery rolls InnoDB back and keeps the GTID."""
+    make(scene, "rates", "CREATE TABLE app.rates ENGINE=Aria SELECT 1 AS id")
+    make(scene, "paid", "CREATE TABLE app.paid (id INT PRIMARY KEY)")
+    kill_writer_before_its_commit(scene, "INSERT INTO app.paid SELECT id FROM app.rates", comes_back=False)
+    is_found_to_differ(scene, scene.writer_, "app.paid")
+    scene.sql(scene.other, "DROP TABLE app.paid, app.rates")
 
 
 @scenario(moves=1)

@@ -314,15 +314,15 @@ class Scene(LabCluster):
         reason = self.attribute(node, "mmm-reason-mysql")
         return reason and not reason.startswith("flapping: ")
 
-    def wait_back(self, node, within=120):
+    def wait_back(self, node, within=120, is_apart=lambda: False):
         """The host serves again, or is kept apart: then it is rebuilt in the end."""
         self.wait(f"mysqld={node}:up", within)
         try:
-            verdict = self.wait_for(f"{node} to be judged", lambda: self.lasting_verdict_on(node), within)
+            verdict = self.wait_for(f"{node} to be judged", lambda: self.lasting_verdict_on(node) or is_apart(), within)
         except LabError as error:
             told = [f"{name}={self.attribute(node, f'mmm-{name}-mysql')}" for name in ("state", "reason")]
             raise LabError(f"{error}: {', '.join(told)}") from error
-        if verdict == "AWAITING_RECOVERY":
+        if verdict != "ONLINE":
             self.kept_apart.append(node)
             self.note(f"{node} kept apart: {self.attribute(node, 'mmm-reason-mysql')}")
 

@@ -200,6 +200,20 @@ std::optional<std::string> xid_behind(std::string_view words, std::string_view s
     return is_xid ? std::optional<std::string>(statement.substr(words.size())) : std::nullopt;
 }
 
+/// Behind the table's number and flags, each name has its length in front and a zero behind.
+LoggedTable table_of_map(std::string_view event)
+{
+    constexpr std::size_t first_length_at = event_head_size + 8;
+    auto rest = event.substr(std::min(first_length_at, event.size()));
+    const auto next_name = [&rest] {
+        const std::size_t size = rest.empty() ? 0 : static_cast<unsigned char>(rest.front());
+        std::string name(rest.substr(std::min<std::size_t>(1, rest.size()), size));
+        rest.remove_prefix(std::min(size + 2, rest.size()));
+        return name;
+    };
+    return {next_name(), next_name()};
+}
+
 bool has_first_header(std::string_view binlog)
 {
     return binlog.starts_with(log_magic) && binlog.size() >= log_magic.size() + event_head_size;
@@ -381,6 +395,25 @@ Result<std::vector<LoggedStatement>> statements_since(const LogBytes& binlog, st
         return {};
     }));
     return found;
+}
+
+Result<std::set<LoggedTable>> tables_without_xid(const LogBytes& binlog)
+{
+    const auto found = last_transactions(binlog);
+    RETURN_IF_ERROR(found);
+    std::set<LoggedTable> tables;
+    for (const auto& transaction : found->last) {
+        auto event = transaction.begin;
+        for (std::size_t i = 0;
+             transaction.last_type == event_type::query && i < transaction.events;
+             ++i) {
+            event = event_at(binlog, event.end()).value_or(event);
+            if (event.head.type == event_type::table_map) {
+                tables.insert(table_of_map(event.bytes_in(binlog)));
+            }
+        }
+    }
+    return tables;
 }
 
 Result<> for_each_xa(const LogBytes& binlog, const std::function<void(const LoggedXa&)>& take)

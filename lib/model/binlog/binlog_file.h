@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -120,6 +121,18 @@ struct LoggedStatement {
 /// The statements that have ended at or after `since`, without those that only begin or end a
 /// transaction. Errors: those of transactions_from().
 Result<std::vector<LoggedStatement>> statements_since(const LogBytes& binlog, std::int64_t since);
+
+struct LoggedTable {
+    std::string schema;
+    std::string name;
+
+    auto operator<=>(const LoggedTable&) const = default;
+};
+
+/// The tables whose rows the last transactions have changed without a two-phase commit, so that
+/// crash recovery does not compare them with the log. MariaDB commits to InnoDB in this way when
+/// the transaction has also read or written an Aria table. Errors: those of transactions_from().
+Result<std::set<LoggedTable>> tables_without_xid(const LogBytes& binlog);
 
 /// A statement of a two-phase commit.
 struct LoggedXa {

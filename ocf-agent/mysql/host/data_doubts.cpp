@@ -8,6 +8,7 @@
 #include "lib/base/log.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/stored/stored_state.h"
@@ -27,6 +28,10 @@ namespace {
 
 /// A large database takes days. The comparison ends by itself when a server goes away.
 constexpr std::chrono::hours longest_comparison{24 * 30};
+
+/// DDL or a lock can spoil a comparison. A short one is cheaper than minutes without the host.
+constexpr std::chrono::seconds time_for_tries{40};
+constexpr std::chrono::seconds between_tries{4};
 
 Result<std::string> read_own_mark(const ocf::Call& call, model::Stored what)
 {
@@ -50,7 +55,11 @@ void run_comparison(const std::string& resource, const std::string& host, bool i
         command.push_back(host);
     }
     log::notice(cat("comparing the tables of ", host, " that are in doubt"));
-    const auto ran = run_program(command, Deadline::after(longest_comparison));
+    const auto compare = [&] { return run_program(command, Deadline::after(longest_comparison)); };
+    const auto is_decided = [&](const Result<ProgramOutput>& ended) {
+        return !ended || ended->exit_status == 0 || read_agent_state(resource).difference.differs;
+    };
+    const auto ran = ask_until(Deadline::after(time_for_tries), between_tries, compare, is_decided);
     if (ran) {
         // Its other lines quote the keys of rows.
         log::notice(cat("the comparison has ended with status ", ran->exit_status));

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/xa_recovery.h"
 #include "lib/model/server/server_version.h"
@@ -12,6 +13,7 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
+#include "ocf-agent/mysql/host/promise_watch.h"
 
 #include <algorithm>
 
@@ -94,6 +96,36 @@ bool finish_xa(
     return repair->unknown.empty();
 }
 
+/// The InnoDB tables among model::tables_without_xid(). The others are in doubt after any crash.
+std::vector<std::string> find_unrecovered_tables(
+    const std::string& datadir, const LogFiles& files, const std::vector<std::string>& in_memory)
+{
+    constexpr std::size_t most_named = 12;
+    std::set<model::LoggedTable> logged;
+    bool is_read = true;
+    for (const auto& file : files) {
+        look_into(file, [&](const model::LogBytes& bytes) {
+            auto found = model::tables_without_xid(bytes);
+            is_read = is_read && found;
+            logged.merge(found.value_or({}));
+        });
+    }
+    if (!is_read && !find_tables_without_transactions(datadir).value_or({}).empty()) {
+        return {std::string(model::further_tables)};
+    }
+    std::vector<std::string> names;
+    for (const auto& [schema, table] : logged) {
+        const auto stem = cat(datadir, "/", schema, "/", table);
+        const bool lacks_transactions = version_of(stem + ".MYI") || version_of(stem + ".MAI") ||
+                                        version_of(stem + ".CSV") ||
+                                        contains(in_memory, cat(schema, ".", table));
+        if (!lacks_transactions) {
+            names.push_back(cat(schema, ".", table));
+        }
+    }
+    return model::first_tables(std::move(names), most_named);
+}
+
 } // namespace
 
 Result<> check_started_tables(const ocf::Call& call, const Settings& settings, db::Server& server)
@@ -115,6 +147,9 @@ Result<> check_started_tables(const ocf::Call& call, const Settings& settings, d
     model::UncheckedTables found;
     found.emptied = model::first_tables(tables->in_memory, most_emptied_tables);
     found.has_sequences = tables->has_sequences && !crashed.empty();
+    if (facts->family == model::ServerFamily::mariadb) {
+        found.altered = find_unrecovered_tables(settings.datadir, crashed, tables->in_memory);
+    }
     found.has_unknown_xa = !crashed.empty() &&
                            !model::version_has(facts->version, model::Capability::crash_safe_xa) &&
                            !finish_xa(call, settings, server, crashed);

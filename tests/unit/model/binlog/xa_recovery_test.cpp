@@ -120,5 +120,24 @@ TEST(AnXaTransaction, IsNotNamedByOtherText)
     EXPECT_THAT(repair.statements, IsEmpty());
 }
 
+TEST(ACommitWithoutAnXid, PutsItsTablesInDoubt)
+{
+    const auto change = [](const std::string& table, const std::string& end) {
+        const auto names = cat('\3', "app", '\0', static_cast<char>(table.size()), table, '\0');
+        return cat(
+            checked_event(event_type::mariadb_gtid, "gtid"),
+            checked_event(event_type::table_map, std::string(8, '\0') + names),
+            checked_event(event_type::write_rows, "r"),
+            end);
+    };
+    const auto bytes =
+        cat(log_magic,
+            format_event(),
+            change("paid", query_event("COMMIT")),
+            change("orders", checked_event(event_type::xid, "xid")),
+            logged_prepare(first_xid));
+    EXPECT_THAT(tables_without_xid(bytes).value_or({}), ElementsAre(LoggedTable{"app", "paid"}));
+}
+
 } // namespace
 } // namespace mmm::model
