@@ -9,7 +9,7 @@ mmm_library(mmm_base
 add_subdirectory(command)
 add_subdirectory(model)
 
-mmm_library(mmm_config config/history_file.cpp config/option_file.cpp)
+mmm_library(mmm_config config/data_homes.cpp config/history_file.cpp config/option_file.cpp)
 target_link_libraries(mmm_config PUBLIC mmm_model)
 
 mmm_library(mmm_db

@@ -7,6 +7,7 @@
 #include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/cluster/broker_client.h"
+#include "lib/cluster/removed_nodes.h"
 #include "lib/cluster/tool_answers.h"
 
 #include <algorithm>
@@ -236,6 +237,7 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
         return !node.is_member &&
                configured.find(cat(" uname=\"", to_lower(node.name), "\"")) == std::string::npos;
     });
+    forget_removed_nodes(nodes, read_corosync_file(), [](auto& node) { return node.is_member; });
     return nodes;
 }
 

@@ -4,6 +4,7 @@
 
 #include "lib/cluster/cib_description.h"
 #include "lib/cluster/crm_mon_xml.h"
+#include "lib/cluster/removed_nodes.h"
 
 #include <utility>
 
@@ -17,6 +18,14 @@ Result<model::ClusterStatus> read_cluster_status(const PacemakerTools& tools, De
     if (!status) {
         return std::move(status).error().during("could not read the cluster's status: crm_mon");
     }
+    // Corosync knows no remote nodes, and nothing starts while a node waits to be fenced.
+    auto remote = status->nodes;
+    std::erase_if(status->nodes, [](const model::ClusterNode& node) { return !node.member; });
+    std::erase_if(remote, [](const model::ClusterNode& node) { return node.member; });
+    forget_removed_nodes(status->nodes, read_corosync_file(), [](const model::ClusterNode& node) {
+        return node.online || node.pending || node.unclean;
+    });
+    status->nodes.insert(status->nodes.end(), remote.begin(), remote.end());
     return status;
 }
 

@@ -173,6 +173,13 @@ bool copy_guarded(
     return send_part(log, gap.end, static_cast<std::size_t>(size), copy);
 }
 
+/// The system tablespace may have another name or place. The system schema is as old.
+std::string oldest_file_of(const std::string& datadir)
+{
+    const auto usual = cat(datadir, "/ibdata1");
+    return ::access(usual.c_str(), F_OK) == 0 ? usual : cat(datadir, "/mysql");
+}
+
 } // namespace
 
 // Other than a log, which the server replaces, this file lives as long as the data.
@@ -180,7 +187,7 @@ std::string mark_of_data(const std::string& datadir)
 {
     struct stat status {};
 
-    const auto path = cat(datadir, "/ibdata1");
+    const auto path = oldest_file_of(datadir);
     return ::stat(path.c_str(), &status) == 0 ? cat(status.st_dev, ":", status.st_ino) : "";
 }
 
@@ -188,7 +195,7 @@ std::string identity_of_files(const std::string& datadir)
 {
     struct statx status {};
 
-    const auto path = cat(datadir, "/ibdata1");
+    const auto path = oldest_file_of(datadir);
     if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) {
         return {};
     }

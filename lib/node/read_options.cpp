@@ -26,4 +26,15 @@ Result<model::OptionList> read_server_options(
     return model::list_options(printed->standard_output, further);
 }
 
+Result<model::ServerOptions> read_global_variables(db::Connection& connection)
+{
+    const auto rows = connection.query("SHOW GLOBAL VARIABLES");
+    RETURN_IF_ERROR(rows);
+    model::ServerOptions variables;
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        variables[rows->text(row, "Variable_name")] = rows->text(row, "Value");
+    }
+    return variables;
+}
+
 } // namespace mmm::mysql

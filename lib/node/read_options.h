@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Asks the server's program which options its files give it.
+// Asks the server's program which options its files give it, and the server for its variables.
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/db/connection.h"
 #include "lib/model/server/server_options.h"
 
 #include <string>
@@ -17,5 +18,7 @@ Result<model::OptionList> read_server_options(
     const std::string& program,
     const std::string& option_file,
     const std::vector<std::string>& further = {});
+
+Result<model::ServerOptions> read_global_variables(db::Connection& connection);
 
 } // namespace mmm::mysql

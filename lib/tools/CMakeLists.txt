@@ -28,7 +28,7 @@ mmm_library(mmm_tools_model
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp
     model/findings/holdbacks.cpp model/findings/tried_addresses.cpp model/findings/ordered_work.cpp model/findings/same_error.cpp
-    model/control/restart_changes.cpp
+    model/findings/drift_rules.cpp
     model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model PRIVATE ZLIB::ZLIB)
 
@@ -46,7 +46,8 @@ mmm_library(mmm_setup
     setup/account_change.cpp setup/application_effects.cpp setup/credentials_file.cpp setup/host_plan.cpp setup/machine_look.cpp
     setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp
     setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp
-    setup/account_look.cpp setup/member_accounts.cpp setup/server_certificate.cpp)
+    setup/account_look.cpp setup/member_accounts.cpp setup/server_certificate.cpp
+    setup/brought_files.cpp setup/described_settings.cpp setup/host_survey.cpp setup/running_server.cpp setup/server_places.cpp setup/site_settings.cpp)
 target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE mmm_tls PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)

@@ -12,6 +12,10 @@
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/settings.h"
+#include "lib/node/user_tables.h"
+#include "lib/tools/copies/copy.h"
+#include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/disk_space.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "mmm-compat/mmm_config/running_servers.h"
 #include "ocf-agent/mysql/actions.h"
@@ -209,6 +213,41 @@ AgentPreflight::survey(const model::ClusterDescription& description, const std::
     const auto call = database_call(description, "");
     RETURN_IF_ERROR(call);
     return survey_host(mysql::settings_of(call->parameters), host);
+}
+
+Result<model::TransferLook> AgentPreflight::look_at_copy(
+    const model::ClusterDescription& description,
+    const std::string& name,
+    const model::ServerFacts& facts,
+    const AskAsRoot& ask)
+{
+    const auto call = database_call(description, name);
+    RETURN_IF_ERROR(call);
+    const auto settings = mysql::settings_of(call->parameters);
+    const copies::LocalServer server{
+        .binary = settings.binary,
+        .config = settings.config,
+        .datadir = settings.datadir,
+        .socket = settings.socket,
+        .pid_file = settings.pid_file,
+        .user = settings.user,
+        .additional_parameters = settings.additional_parameters};
+    auto coming = facts;
+    coming.uses_gtid = true; // "host" switches GTIDs on, unless cluster.conf forbids that
+    const auto source = copies::observe_source(server, name, coming, ask, true);
+    auto choice = source ? model::choose_copy_way(*source) : source.error();
+    // Only a server without tables gets a copy that the plan can foresee.
+    if (const auto places = copies::places_of(server);
+        !places && !mysql::may_have_user_tables(settings.datadir)) {
+        choice = places.error();
+    }
+    return model::TransferLook{
+        .transfer = "plan",
+        .way = choice ? std::string(model::to_text(choice->way)) : "",
+        .way_reason = choice ? "" : choice.error().message,
+        .data = source ? source->bytes : 0,
+        .free = copies::free_bytes(settings.datadir),
+        .version = facts.version};
 }
 
 Result<Preflight::Comparison> AgentPreflight::compare_data(

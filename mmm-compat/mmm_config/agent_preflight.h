@@ -16,6 +16,12 @@ public:
     Result<ServerSurvey>
     survey(const model::ClusterDescription& description, const std::string& host) override;
 
+    Result<model::TransferLook> look_at_copy(
+        const model::ClusterDescription& description,
+        const std::string& name,
+        const model::ServerFacts& facts,
+        const AskAsRoot& ask) override;
+
     Result<Comparison> compare_data(
         const model::ClusterDescription& description,
         const std::vector<std::string>& hosts) override;

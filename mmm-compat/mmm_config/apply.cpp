@@ -6,6 +6,7 @@
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
+#include "lib/model/host/reported_settings.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/node/settings.h"
 #include "lib/tools/adapters/cib_tools.h"
@@ -17,6 +18,7 @@
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/host_changes.h"
 #include "mmm-compat/mmm_config/manual_steps.h"
+#include "mmm-compat/mmm_config/parameter_change.h"
 #include "mmm-compat/mmm_config/take_over_steps.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
@@ -28,7 +30,6 @@ namespace mmm::config_tool {
 
 namespace {
 
-constexpr std::string_view nothing_to_do = "the cluster is as the files say; nothing to do\n";
 constexpr std::string_view applied =
     "applied; \"crm_mon\" and \"mmm_control show\" report what the cluster does\n";
 
@@ -37,19 +38,29 @@ struct Comparison {
     std::string cib;
     model::ClusterDescription current;
     model::ClusterDifference difference;
+    /// Without the parameters that single hosts have during a change (parameter_change.h).
+    std::string plain_cib;
 };
 
 Result<Comparison> compare_with(const Wanted& wanted, ConfigCluster& cluster)
 {
     auto cib = cluster.read_cib();
     RETURN_IF_ERROR(cib);
-    auto current = cluster::describe_cib(*cib);
+    auto plain = without_new_parameters(*cib);
+    auto current = plain ? cluster::describe_cib(*plain) : plain.error();
     if (!current) {
         return std::move(current).error().during("could not read the cluster's configuration");
     }
-    auto difference =
-        model::compare(*current, wanted.description, model::parameters_from(wanted.config));
-    return Comparison{std::move(*cib), std::move(*current), std::move(difference)};
+    auto difference = model::compare(
+        *current,
+        with_defaults_that_restart(
+            wanted.description, *current, model::parameters_from(wanted.config)),
+        model::parameters_from(wanted.config));
+    if (has_new_parameters(*cib)) {
+        difference.lines.emplace_back("~ a change of parameters has not reached all hosts");
+    }
+    return Comparison{
+        std::move(*cib), std::move(*current), std::move(difference), std::move(*plain)};
 }
 
 std::string text_of(const model::ClusterDifference& difference)
@@ -182,9 +193,11 @@ bool ends_standby(const Wanted& wanted, const model::ClusterStatus& status)
 
 Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster& cluster)
 {
+    const auto changed = cluster::change_cib(comparison.plain_cib, comparison.difference);
     const auto done = has_no_database(comparison)
                           ? put_new_database(comparison.cib, comparison.difference, cluster)
-                          : put(comparison.cib, comparison.difference, cluster);
+                      : changed ? cluster.change_cib(comparison.cib, *changed)
+                                : changed.error();
     if (!done) {
         return failed(done.error());
     }
@@ -202,8 +215,12 @@ Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster
 }
 
 /// The steps change the configuration, so it is compared anew.
-Outcome
-change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, ConfigCluster& cluster)
+Outcome change_hosts(
+    const Wanted& wanted,
+    const HostChange& hosts,
+    ThisHost& host,
+    ConfigCluster& cluster,
+    bool is_on_all_hosts)
 {
     const auto prepared = run_steps(hosts.before, host);
     const auto comparison = prepared ? compare_with(wanted, cluster) : prepared.error();
@@ -217,7 +234,8 @@ change_hosts(const Wanted& wanted, const HostChange& hosts, ThisHost& host, Conf
     }
     const auto settled = hosts.after.empty() ? Result<>() : cluster.wait_until_settled();
     const auto finished = settled ? run_steps(hosts.after, host) : settled;
-    return finished ? Outcome{.text = cat(applied, hosts.next)} : failed(finished.error());
+    return finished ? Outcome{.text = cat(applied, is_on_all_hosts ? "" : hosts.next)}
+                    : failed(finished.error());
 }
 
 /// Servers that are in use, or that an interrupted run has begun to take over.
@@ -286,6 +304,29 @@ take_over(const TakeOverMeans& means, const RunningDatabase& database, const Hos
                 "settings, with one switchover\n")};
 }
 
+/// Of the nodes that are offline. Without ssh, a server tells that answers, and has neither tables
+/// nor any part in replication.
+std::vector<std::string> new_machines_among(
+    const Wanted& wanted,
+    const model::ClusterStatus& status,
+    const Apply& command,
+    Preflight& preflight)
+{
+    std::vector<std::string> names;
+    for (const auto& node : status.nodes) {
+        if (node.online || node.pending || wanted.config.host(node.name) == nullptr) {
+            continue;
+        }
+        const auto server =
+            command.is_plan_shown ? Error{} : preflight.survey(wanted.description, node.name);
+        if (contains(command.new_machines, node.name) ||
+            (server && !server->is_in_use() && server->facts.executed.empty())) {
+            names.push_back(node.name);
+        }
+    }
+    return names;
+}
+
 /// By the table with which the agent reads its parameters at each start.
 std::vector<std::string> refusals_of_agent(const model::MmmClusterPlan& plan)
 {
@@ -320,6 +361,10 @@ Wanted plan_of(LoadedFiles files)
             wanted.errors = refusals_of_agent(plan);
         }
         wanted.description = std::move(plan.description);
+    }
+    if (files.files == std::vector<std::string>{model::description_path} &&
+        !files.config.top.given("this")) {
+        wanted.shared_text = std::move(files.text);
     }
     wanted.config = std::move(files.config);
     return wanted;
@@ -369,7 +414,8 @@ Outcome apply(
     if (!comparison) {
         return failed(comparison.error());
     }
-    add_manual_steps(wanted, comparison->current, host, comparison->difference);
+    add_manual_steps(
+        wanted, comparison->current, host, comparison->difference, command.hosts_get_prepared);
     const auto status = cluster.read_status();
     if (!status) {
         return failed(status.error());
@@ -380,10 +426,11 @@ Outcome apply(
          *status,
          host.read(corosync_path).value_or(""),
          host.name(),
-         hosts_not_reloading(comparison->cib),
-         comparison->difference.resources,
+         new_machines_among(wanted, *status, command, preflight),
          host.read("/var/lib/pcsd/known-hosts").value_or("")},
         command.fencing_later);
+    plan_parameter_change(
+        {comparison->cib, comparison->current, comparison->difference, *status}, hosts);
     plan_timing(wanted.config, host, hosts);
     plan_fencing(wanted.config, comparison->current, hosts);
     const auto running = find_running_database(wanted, *comparison, *status, preflight);
@@ -415,7 +462,7 @@ Outcome apply(
         }
     }
     if (const auto lacking = hosts_without_accounts_for(wanted.config, hosts.joining, host);
-        !lacking.empty()) {
+        !lacking.empty() && !command.hosts_get_prepared) {
         reasons.push_back(
             cat("could not apply the files: the cluster's accounts do not work from ",
                 join(hosts.joining, " and "),
@@ -444,7 +491,8 @@ Outcome apply(
         }
     }
     if (!reasons.empty()) {
-        return refused(std::move(text), std::move(reasons));
+        return refused(
+            command.is_plan_shown && command.yes ? "" : std::move(text), std::move(reasons));
     }
     std::ranges::for_each(hosts.lines, confirm.note);
     std::ranges::for_each(comparison->difference.lines, confirm.note);
@@ -459,11 +507,12 @@ Outcome apply(
         !granted) {
         return failed(granted.error());
     }
-    auto outcome = running         ? take_over({wanted, host, cluster, preflight}, *running, hosts)
-                   : hosts.empty() ? change(wanted, *comparison, cluster)
-                                   : change_hosts(wanted, hosts, host, cluster);
+    auto outcome = running ? take_over({wanted, host, cluster, preflight}, *running, hosts)
+                   : hosts.empty()
+                       ? change(wanted, *comparison, cluster)
+                       : change_hosts(wanted, hosts, host, cluster, command.is_plan_shown);
     add_new(outcome.messages, warnings);
-    if (command.yes) {
+    if (command.yes && !command.is_plan_shown) {
         outcome.text.insert(0, text);
     }
     return outcome;

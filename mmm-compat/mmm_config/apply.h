@@ -30,7 +30,11 @@ struct Wanted {
     model::ClusterDescription description;
     std::vector<std::string> errors;
     std::vector<std::string> warnings;
+    /// The text of /etc/mmm-ha/cluster.conf, if that alone is the description, and fits all hosts.
+    std::string shared_text = {};
 };
+
+constexpr std::string_view nothing_to_do = "the cluster is as the files say; nothing to do\n";
 
 Wanted plan_of(LoadedFiles files);
 

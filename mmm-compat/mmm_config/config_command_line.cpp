@@ -283,14 +283,17 @@ private:
         });
         add_files(diff);
         add_json(diff);
-        auto& apply = add(
-            "apply", "show the changes to the running cluster, and make them all at once", [this] {
-                const auto wait =
-                    waits_ ? std::optional(std::chrono::seconds(timeout_)) : std::nullopt;
-                return Command(Apply{files_, yes_, fencing_later_, dry_run_, json_, wait});
-            });
+        auto& apply = add("apply", "make all hosts and the cluster match cluster.conf", [this] {
+            const auto wait = waits_ ? std::optional(std::chrono::seconds(timeout_)) : std::nullopt;
+            return Command(
+                Apply{files_, yes_, fencing_later_, dry_run_, json_, wait, is_of_this_host_});
+        });
         add_files(apply);
         add_options_of_change(apply);
+        apply.add(
+            "--this-host",
+            &is_of_this_host_,
+            "use no ssh: change only the cluster's configuration");
         const auto& wait = apply.add("--wait", &waits_, "return when clients can write");
         apply
             .add("--timeout", &timeout_, "the seconds after which --wait fails; 300 when not given")

@@ -76,6 +76,11 @@ struct Apply {
     bool dry_run = false;       ///< only tell what would be done
     bool json = false;
     std::optional<std::chrono::seconds> wait = {}; ///< until clients can write, for so long at most
+    bool is_of_this_host = false;                  ///< use no ssh
+    // The rest is for a part of the work on all hosts (all_hosts.h).
+    bool is_plan_shown = false;
+    bool hosts_get_prepared = false;            ///< so what "host" does is in nobody's way
+    std::vector<std::string> new_machines = {}; ///< the hosts that are in no cluster
 };
 
 /// Writes the file of passwords.

@@ -10,7 +10,7 @@
 #include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/machine_look.h"
-#include "mmm-compat/mmm_config/server_places.h"
+#include "lib/tools/setup/server_places.h"
 
 namespace mmm::config_tool {
 
@@ -29,6 +29,7 @@ NewPasswords passwords_of(const std::optional<std::string>& text, const std::str
 {
     NewPasswords passwords{random_password(), random_password(), random_password(), random_word()};
     if (!text) {
+        passwords.monitoring = random_password();
         return passwords;
     }
     const auto config = model::mmm_config_of(parsed(*text, path).assignments);
@@ -40,6 +41,7 @@ NewPasswords passwords_of(const std::optional<std::string>& text, const std::str
     if (config.top.given("cluster_password")) {
         passwords.cluster = config.top.text("cluster_password");
     }
+    passwords.monitoring = config.top.text("monitoring_password");
     if (config.top.given("tls_secret")) {
         passwords.tls = config.top.text("tls_secret");
     }
@@ -60,7 +62,8 @@ std::vector<std::string> faults_of(std::string_view text, const std::string& pat
 std::string
 next_step(const model::MmmConfig& config, const std::string& path, const std::string& own_name)
 {
-    std::string text = "next: copy this file to each host, then run \"mmm_config host\" on each\n";
+    std::string text = "next: mmm_config apply. Without ssh as root to the other hosts, first copy "
+                       "this file to each, and run \"mmm_config host\" on each\n";
     for (const auto& host : config.hosts) {
         if (host.name() != own_name) {
             text += cat("  scp -p ", path, " ", host.text("ip"), ":", path, "\n");

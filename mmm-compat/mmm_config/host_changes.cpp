@@ -38,7 +38,8 @@ public:
             if (node(name) == nullptr && !config_.top.given("cluster_password")) {
                 return {};
             }
-            if (node(name) == nullptr || is_kept_off(name) || lacks_data(name)) {
+            if (node(name) == nullptr || is_kept_off(name) || lacks_data(name) ||
+                is_replaced(name)) {
                 add({name, host.text("ip")}, fencing_later);
             }
         }
@@ -59,13 +60,6 @@ public:
                 "  only two hosts remain, and they cannot distinguish a dead peer from a network "
                 "failure; add a third vote (docs/fencing.md)");
         }
-        if ((!change_.empty() || changes_lists_of_hosts()) && !cluster_.not_reloading.empty()) {
-            refuse(
-                cat("an older version of mmm-ha started the servers of ",
-                    join(cluster_.not_reloading, ", "),
-                    ", so this change would restart them all at once; first: mmm_control restart "
-                    "--all (it restarts one host at a time)"));
-        }
         return std::move(change_);
     }
 
@@ -79,17 +73,6 @@ private:
     {
         const auto* value = model::find_pair(database_.parameters, name);
         return value == nullptr ? "" : *value;
-    }
-
-    [[nodiscard]] bool changes_lists_of_hosts() const
-    {
-        const auto wanted =
-            std::ranges::find(cluster_.changing, database_.id, &model::ResourceSpec::id);
-        const auto differs = [&](std::string_view name) {
-            const auto* value = model::find_pair(wanted->parameters, name);
-            return (value == nullptr ? "" : *value) != parameter(name);
-        };
-        return wanted != cluster_.changing.end() && (differs("masters") || differs("host_map"));
     }
 
     [[nodiscard]] const model::ClusterNode* node(const std::string& name) const
@@ -125,9 +108,45 @@ private:
         });
     }
 
+    [[nodiscard]] bool is_replaced(const std::string& name) const
+    {
+        return contains(cluster_.new_machines, name);
+    }
+
     [[nodiscard]] bool is_in_corosync(const std::string& name) const
     {
         return cluster::parse_corosync_file(cluster_.corosync).find_node(name) != nullptr;
+    }
+
+    /// The lost machine's disk may have the only copy of the last commits, until another host has
+    /// proved that it has them.
+    void check_replacement(const std::string& name)
+    {
+        if (node(name)->unclean) {
+            refuse(
+                cat(name, " is lost and not fenced yet; if it is off: pcs stonith confirm ", name));
+        } else if (std::ranges::none_of(config_.hosts, [&](const model::MmmValues& host) {
+                       return runs_database(host.name(), !config_.top.given("source"));
+                   })) {
+            refuse(
+                cat("a new ", name, " can join only while there is a writer; see mmm_control why"));
+        }
+    }
+
+    /// Pacemaker can miss the removal that pcs has asked for.
+    void take_out(const model::ClusterNode& host)
+    {
+        std::vector<std::string> argv{"pcs", "cluster", "node", "remove", host.name};
+        if (has_absent_node()) {
+            argv.emplace_back("--skip-offline");
+        }
+        if (!host.online) { // pcs would ask it about the quorum, to which it adds no vote
+            argv.emplace_back("--force");
+        }
+        before(cat("take ", host.name, " out of the cluster"), std::move(argv));
+        before(
+            cat("remove ", host.name, " from Pacemaker's list of nodes"),
+            {"crm_node", "--force", "--remove", host.name});
     }
 
     void before(std::string what, std::vector<std::string> argv, std::string input = {})
@@ -140,7 +159,7 @@ private:
     void authenticate(std::vector<model::NamedNode> nodes)
     {
         std::erase_if(nodes, [&](const model::NamedNode& each) {
-            return is_in_corosync(each.name) &&
+            return is_in_corosync(each.name) && !is_replaced(each.name) &&
                    cluster_.known_hosts.find(cat("\"", each.name, "\": {")) != std::string::npos;
         });
         if (!config_.top.given("cluster_password") || nodes.empty()) {
@@ -167,7 +186,12 @@ private:
                 name,
                 " (",
                 host.address,
-                "): joins, with a copy of another host's data; tables of its own are set aside"));
+                "): ",
+                is_replaced(name) ? "a new machine " : "",
+                "joins, with a copy of another host's data; tables of its own are set aside"));
+        if (is_replaced(name)) {
+            check_replacement(name);
+        }
         if (contains(split(parameter("masters"), ", "), name) !=
             (config_.host(name)->text("mode") == "master")) {
             tell_of_masters();
@@ -181,7 +205,7 @@ private:
                         example));
             }
         }
-        if (node(name) == nullptr || is_kept_off(name)) {
+        if (node(name) == nullptr || is_kept_off(name) || is_replaced(name)) {
             join_in_standby(host);
         }
         // mmm_clone ends the standby. An earlier version may have let the host become the writer.
@@ -205,7 +229,11 @@ private:
     void join_in_standby(const model::NamedNode& host)
     {
         const auto& name = host.name;
-        authenticate(model::nodes_of(config_));
+        auto reached = model::nodes_of(config_);
+        std::erase_if(reached, [&](const model::NamedNode& each) {
+            return each.name != name && node(each.name) != nullptr && !node(each.name)->online;
+        });
+        authenticate(reached);
         const auto ban = model::cib_element(model::LocationSpec{
             .id = ban_of(name),
             .resource = database_.outer_id(),
@@ -217,7 +245,10 @@ private:
                 {"cibadmin", "--create", "--scope", "constraints", "--xml-pipe"},
                 ban);
         }
-        if (!is_in_corosync(name)) {
+        if (is_replaced(name) && is_in_corosync(name)) {
+            take_out(*node(name));
+        }
+        if (!is_in_corosync(name) || is_replaced(name)) {
             std::vector<std::string> argv{
                 "pcs", "cluster", "node", "add", name, cat("addr=", host.address)};
             if (const auto watchdog = model::watchdog_of(config_)) {
@@ -326,14 +357,7 @@ private:
         before(
             cat("wait until ", name, " has stopped its server"),
             {"crm_resource", "--wait", "--timeout=280"});
-        std::vector<std::string> argv{"pcs", "cluster", "node", "remove", name};
-        if (has_absent_node()) {
-            argv.emplace_back("--skip-offline");
-        }
-        if (!host.online) { // pcs would ask it about the quorum, to which it adds no vote
-            argv.emplace_back("--force");
-        }
-        before(cat("take ", name, " out of the cluster"), std::move(argv));
+        take_out(host);
     }
 
     void tell_of_masters()
@@ -380,25 +404,6 @@ Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host)
         }
     }
     return {};
-}
-
-std::vector<std::string> hosts_not_reloading(std::string_view cib)
-{
-    const auto attribute = [](std::string_view element, std::string_view name) {
-        const auto opening = cat(" ", name, "=\"");
-        const auto at = element.find(opening);
-        const auto rest = at == std::string_view::npos ? "" : element.substr(at + opening.size());
-        return std::string(rest.substr(0, rest.find('"')));
-    };
-    std::vector<std::string> hosts;
-    for (const auto& element : split(cib, "<")) {
-        if (element.starts_with("lrm_rsc_op ") &&
-            attribute(element, "id") == cat(model::database_id, "_last_0") &&
-            contains(split(attribute(element, "op-force-restart")), "host_map")) {
-            hosts.push_back(attribute(element, "on_node"));
-        }
-    }
-    return hosts;
 }
 
 } // namespace mmm::config_tool

@@ -19,10 +19,8 @@ struct RunningHosts {
     model::ClusterStatus status;
     std::string corosync = {}; ///< this host's corosync.conf
     std::string self = {};     ///< what this host calls itself
-    /// Hosts whose server Pacemaker would restart for a change of the list of hosts.
-    std::vector<std::string> not_reloading = {};
-    /// The resources that are about to change, as they shall be.
-    std::vector<model::ResourceSpec> changing = {};
+    /// Nodes whose machine has been replaced by one that is in no cluster.
+    std::vector<std::string> new_machines = {};
     /// pcsd's file of the hosts to which pcs has logged in, in JSON.
     std::string known_hosts = {};
 };
@@ -55,9 +53,5 @@ plan_host_change(const model::MmmConfig& config, const RunningHosts& cluster, bo
 
 /// Errors: of the first step that fails.
 Result<> run_steps(const std::vector<HostChange::Step>& steps, ThisHost& host);
-
-/// Of the whole CIB: the nodes whose database was started by an agent that could not reload
-/// host_map.
-std::vector<std::string> hosts_not_reloading(std::string_view cib);
 
 } // namespace mmm::config_tool

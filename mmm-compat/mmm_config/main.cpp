@@ -5,8 +5,8 @@
 #include "lib/base/foreign_text.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/cluster/crm_mon_xml.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/cluster/read_cluster_view.h"
 #include "lib/command/command_frame.h"
 #include "lib/net/name_service.h"
 #include "lib/tools/adapters/cib_tools.h"
@@ -31,9 +31,7 @@ public:
 
     Result<model::ClusterStatus> read_status() override
     {
-        const auto xml = cluster::PacemakerTools().read_status_xml(Deadline::after(tool_limit));
-        RETURN_IF_ERROR(xml);
-        return cluster::parse_crm_mon(*xml);
+        return cluster::read_cluster_status(cluster::PacemakerTools(), Deadline::after(tool_limit));
     }
 
     Result<> change_cib(std::string_view original, std::string_view changed) override

@@ -216,18 +216,28 @@ struct OutsideComparison {
         }
     }
 
-    /// A voter has no file of passwords.
-    void compare_accounts(const std::string& credentials)
+    void compare_password(ThisHost& host, const std::string& path, const model::MmmAccount& account)
     {
-        auto groups = config::parse_option_file(credentials).value_or({});
+        auto groups = config::parse_option_file(host.read(path).value_or("")).value_or({});
+        if (groups[account.user]["password"] != account.password) {
+            refuse(
+                path,
+                " lacks the password that cluster.conf has for ",
+                account.user,
+                "; first: \"mmm_config host\" on each host, beginning with the writer");
+        }
+    }
+
+    void compare_accounts(ThisHost& host)
+    {
+        if (host.read(passwords_path(config)).value_or("").empty()) {
+            return; // a voter has no file of passwords
+        }
         for (const auto& account : model::mmm_accounts(config).accounts) {
-            if (!credentials.empty() && groups[account.user]["password"] != account.password) {
-                refuse(
-                    running.credentials,
-                    " lacks the password that cluster.conf has for ",
-                    account.user,
-                    "; first: \"mmm_config host\" on each host, beginning with the writer");
-            }
+            compare_password(host, passwords_path(config), account);
+        }
+        if (config.top.given("monitoring_password")) {
+            compare_password(host, monitor_path, monitoring_account(config));
         }
     }
 
@@ -260,14 +270,14 @@ struct OutsideComparison {
         }
     }
 
-    void compare_settings(const model::NameValues& settings)
+    void compare_settings(const model::NameValues& settings, bool hosts_get_prepared)
     {
         const auto differs = [&](const char* name) {
             return parse_boolean(config.top.text(name)) !=
                    parse_boolean(model::value_of(settings, name)).value_or(false);
         };
         for (const auto* name : {"sync_relay_log", "skip_name_resolve"}) {
-            if (config.top.given(name) && differs(name)) {
+            if (config.top.given(name) && differs(name) && !hosts_get_prepared) {
                 refuse(
                     name,
                     " is a setting of the servers; first: \"mmm_config host\" on each host, then "
@@ -292,7 +302,8 @@ void add_manual_steps(
     const Wanted& wanted,
     const model::ClusterDescription& current,
     ThisHost& host,
-    model::ClusterDifference& difference)
+    model::ClusterDifference& difference,
+    bool hosts_get_prepared)
 {
     const auto installation = find_installation(host);
     const auto path = installation ? find_settings_path(host, *installation) : installation.error();
@@ -301,7 +312,7 @@ void add_manual_steps(
     if (find_hand_over(configuration) != nullptr) {
         difference.obstacles.emplace_back(
             "the servers are being handed back to systemd; first finish that: mmm_config leave");
-    } else if (is_plain_replication(settings)) {
+    } else if (is_plain_replication(settings) && !hosts_get_prepared) {
         difference.obstacles.emplace_back("the servers have been handed back to systemd; first: "
                                           "\"mmm_config host\" on each host");
     }
@@ -324,10 +335,12 @@ void add_manual_steps(
     outside.compare_watchdog(host, configuration.properties);
     outside.question_durability();
     outside.compare_places(*database);
-    outside.compare_accounts(host.read(outside.running.credentials).value_or(""));
-    outside.compare_logins(host);
+    if (!hosts_get_prepared) {
+        outside.compare_accounts(host);
+        outside.compare_logins(host);
+    }
     if (!settings.empty()) {
-        outside.compare_settings(assignments_in(settings));
+        outside.compare_settings(assignments_in(settings), hosts_get_prepared);
     }
 }
 

@@ -16,6 +16,7 @@ void add_manual_steps(
     const Wanted& wanted,
     const model::ClusterDescription& current,
     ThisHost& host,
-    model::ClusterDifference& difference);
+    model::ClusterDifference& difference,
+    bool hosts_get_prepared = false);
 
 } // namespace mmm::config_tool

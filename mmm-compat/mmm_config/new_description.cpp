@@ -237,6 +237,11 @@ cluster_password        )",
             passwords.cluster,
             "\n",
             tls_secret_text(passwords),
+            passwords.monitoring.empty() ? ""
+                                         : cat("\n# Of the account with which the monitoring asks "
+                                               "the servers.\nmonitoring_password     ",
+                                               passwords.monitoring,
+                                               "\n"),
             rebuild_text(cluster),
             cluster_name_text(cluster),
             votes_and_fencing_text(cluster),

@@ -61,7 +61,8 @@ struct NewPasswords {
     std::string agent;
     std::string replication;
     std::string cluster;
-    std::string tls = {}; ///< the directive tls_secret
+    std::string tls = {};        ///< the directive tls_secret
+    std::string monitoring = {}; ///< empty for no such account
 };
 
 /// The directive tls_secret with its comment; empty without a secret.

@@ -6,8 +6,10 @@
 #include "lib/base/result.h"
 #include "lib/model/configuration/cluster_description.h"
 #include "lib/model/server/server_facts.h"
+#include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/setup/server_survey.h"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -46,6 +48,15 @@ public:
     /// Over the network, with the agent's account.
     [[nodiscard]] virtual Result<ServerSurvey>
     survey(const model::ClusterDescription& description, const std::string& host) = 0;
+
+    using AskAsRoot = std::function<Result<db::Rows>(const std::string& statement)>;
+
+    /// Whether this host, `name`, can give and take a copy of the data. Its `way` is empty if not.
+    [[nodiscard]] virtual Result<model::TransferLook> look_at_copy(
+        const model::ClusterDescription& description,
+        const std::string& name,
+        const model::ServerFacts& facts,
+        const AskAsRoot& ask) = 0;
 
     struct Comparison {
         std::vector<std::string> differences; ///< that no replication makes the same, a line each

@@ -31,6 +31,8 @@ struct HostPreview {
     std::string survey = {}; ///< the server's answers to survey_script()
     std::string text = {};   ///< the steps, for the operator
     std::string refusal = {};
+    bool has_steps = false;
+    std::string client = {}; ///< the server's own client program
 };
 
 HostPreview preview_host(const Wanted& wanted, ThisHost& host);

@@ -8,6 +8,7 @@
 #include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/setup/credentials_file.h"
 #include "mmm-compat/mmm_config/alert_setup.h"
+#include "mmm-compat/mmm_config/all_hosts.h"
 #include "mmm-compat/mmm_config/create_description.h"
 #include "mmm-compat/mmm_config/leave.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
@@ -64,7 +65,7 @@ struct Runner {
     Outcome operator()(const ShowPlan& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return wanted.errors.empty() ? show_plan(wanted, command, around.host)
+        return wanted.errors.empty() ? show_plan(wanted, command, around.host, around.preflight)
                                      : with_json_failure(not_usable(wanted), command.json);
     }
 
@@ -185,8 +186,12 @@ struct Runner {
         if (!wanted.errors.empty()) {
             return not_usable(wanted);
         }
+        std::vector<std::string> warnings;
+        auto on_all = apply_on_all_hosts(wanted, command, around, confirm, warnings);
         auto outcome =
-            apply(wanted, command, around.host, around.cluster, around.preflight, confirm);
+            on_all ? *std::move(on_all)
+                   : apply(wanted, command, around.host, around.cluster, around.preflight, confirm);
+        add_new(outcome.messages, warnings);
         if (!command.wait || command.dry_run || outcome.exit_status != exit_done) {
             return outcome;
         }

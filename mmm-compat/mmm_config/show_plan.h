@@ -9,6 +9,7 @@ namespace mmm::config_tool {
 
 /// The other hosts report by ssh, unless the command names files with their reports. Fails if
 /// "host" or "apply" would refuse.
-Outcome show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host);
+Outcome
+show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Preflight& preflight);
 
 } // namespace mmm::config_tool

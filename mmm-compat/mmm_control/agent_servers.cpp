@@ -9,6 +9,7 @@
 #include "lib/model/server/privileges.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
+#include "lib/node/read_options.h"
 #include "lib/node/site_store.h"
 #include "lib/tools/model/stranded/row_statements.h"
 #include "lib/tools/observe/observer.h"
@@ -137,14 +138,12 @@ AgentServers::read_settings(const model::MmmView& roles, const std::string& host
     }
     const auto origins = connection->query(statement);
     RETURN_IF_ERROR(origins);
-    const auto variables = connection->query("SHOW GLOBAL VARIABLES");
+    const auto variables = mysql::read_global_variables(*connection);
     RETURN_IF_ERROR(variables);
     for (std::size_t row = 0; row < origins->size(); ++row) {
         running.origins[origins->text(row, "name")] = origins->text(row, "origin");
     }
-    for (std::size_t row = 0; row < variables->size(); ++row) {
-        running.variables[variables->text(row, "Variable_name")] = variables->text(row, "Value");
-    }
+    running.variables = *variables;
     // This host's program stands in for that of the other one.
     const auto command = model::defaults_command(*series, settings.binary);
     const auto help = command.empty() ? ProgramOutput() : run_program(command, deadline);

@@ -57,6 +57,7 @@ struct Command {
     bool json = false;                                        ///< --json
     std::optional<std::chrono::seconds> watch = std::nullopt; ///< show, status --watch [SECONDS]
     bool yes = false;                                         ///< --yes: nobody is asked
+    bool only_pending = false;                                ///< restart --pending
     bool pause = false;                                       ///< restart --pause
     bool empties_memory_tables = false;                       ///< restart --empty-memory-tables
     bool sql = false;                                         ///< quarantine --sql

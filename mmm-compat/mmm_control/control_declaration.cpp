@@ -350,6 +350,10 @@ void ControlDeclaration::add_promote_and_restart()
     add_option(restart, {"--all", "restart every server in turn, the writer last"}, &flag_);
     add_option(
         restart,
+        {"--pending", "with --all: only the servers on which a setting waits for a restart"},
+        &parsed_.only_pending);
+    add_option(
+        restart,
         {"--pause",
          "wait for Enter while each server is stopped, for instance to upgrade its packages"},
         &parsed_.pause);

@@ -8,8 +8,8 @@
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/server/cached_pages.h"
+#include "lib/model/server/restart_changes.h"
 #include "lib/tools/model/control/move_preview.h"
-#include "lib/tools/model/control/restart_changes.h"
 #include "lib/tools/model/control/restart_plan.h"
 
 #include <chrono>

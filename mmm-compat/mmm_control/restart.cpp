@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
+#include "lib/model/host/reported_settings.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/control/running_transfers.h"
@@ -142,7 +143,9 @@ private:
                 skipped_.push_back(each.name);
                 cluster_.tell_progress(
                     cat(each.name, ": was restarted at ", local_time_and_zone(mark->at)));
-            } else {
+            } else if (
+                !command_.only_pending || mark ||
+                !model::waiting_on(look_.cluster, look_.roles, each).empty()) {
                 left_.push_back(each.name);
             }
         }
@@ -214,9 +217,12 @@ private:
             tell(describe(waiting));
         }
         const auto running = context_.servers.read_settings(look_.roles, host_, soon());
+        const auto reports = cluster_.read_private_attribute(
+            model::attribute_name("variables", look_.roles.database), soon());
+        const auto kept = model::ReportedSettings::parse(model::value_of(reports, host_)).in_force;
         if (!running) {
             tell(cat("what SET GLOBAL has changed there is unknown: ", running.error().message));
-        } else if (const auto lines = model::set_at_run_time(*running); !lines.empty()) {
+        } else if (const auto lines = model::set_at_run_time(*running, kept); !lines.empty()) {
             tell(cat("the restart keeps these only if my.cnf has them: ", join(lines, ", ")));
         }
     }
@@ -533,6 +539,9 @@ private:
         }
         auto all = skipped_;
         all.insert(all.end(), restarted_.begin(), restarted_.end());
+        if (all.empty()) {
+            return Reply{"OK: No setting waits for a restart."};
+        }
         return Reply{
             cat("OK: Restarted ",
                 join(all, ", "),

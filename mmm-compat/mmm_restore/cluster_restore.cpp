@@ -103,8 +103,7 @@ private:
     [[nodiscard]] Result<> check_wish() const
     {
         const auto& wish = context_.command.order.wish;
-        if (context_.writer() == nullptr || wish.end.time || wish.end.transactions ||
-            !wish.backup.empty()) {
+        if (context_.writer() == nullptr || wish.end.is_given() || !wish.backup.empty()) {
             return {};
         }
         return Error{
@@ -112,7 +111,7 @@ private:
             cat("the writer ",
                 context_.writer()->name,
                 " is running, and has later data than any archive; name the point to restore the "
-                "cluster to (--to-time, --to-gtid or --version)")};
+                "cluster to (--to-time, --to-gtid, --before-gtid or --version)")};
     }
 
     [[nodiscard]] std::string absent_text() const
@@ -137,6 +136,7 @@ private:
             {"backup", command.order.wish.backup},
             {"to_time", end.time ? cat(*end.time) : ""},
             {"to_gtid", end.transactions ? end.transactions->to_text() : ""},
+            {"before_gtid", end.before ? end.before->to_text() : ""},
             {"logs", command.order.logs},
             {"parallel", command.effort.threads == 0 ? "" : cat(command.effort.threads)},
             {"memory", command.effort.memory == 0 ? "" : cat(command.effort.memory >> 20U)},

@@ -41,8 +41,7 @@ Result<> check_host(const RestoreContext& context)
     if (writer == nullptr) {
         return {};
     }
-    const auto& end = context.command.order.wish.end;
-    if (end.time || end.transactions) {
+    if (context.command.order.wish.end.is_given()) {
         return Error{
             Errc::refused,
             cat("the writer ",

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_restore/restore_command_line.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "lib/command/command_frame.h"
 #include "lib/tools/copies/local_time.h"
 
@@ -45,6 +46,7 @@ struct RestoreWords {
     std::string mode;
     std::string time;
     std::string gtid;
+    std::string before;
     std::string memory;
     bool skips_space_check = false;
 };
@@ -68,6 +70,8 @@ void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords
         "--to-time", &words.time, "stop before this time, like \"2026-12-18 05:30:00\"");
     const auto& gtid =
         program.add("--to-gtid", &words.gtid, "stop after this GTID set").excludes(time);
+    const auto& before = program.add("--before-gtid", &words.before, "stop before this transaction")
+                             .excludes(time, gtid);
     const auto& destination =
         program
             .add(
@@ -96,9 +100,9 @@ void add_options(command::Program& program, RestoreCommand& parsed, RestoreWords
         program
             .add("--serve", &parsed.served, "run a server on a directory restored with --dest-dir")
             .takes_directory()
-            .excludes(backup, logs, time, gtid, destination, discard, cluster, dry_run);
+            .excludes(backup, logs, time, gtid, before, destination, discard, cluster, dry_run);
     program.add("--remove-old", &parsed.removes_old, "remove the data that a restore has replaced")
-        .excludes(backup, logs, time, gtid, destination, discard, cluster, serve);
+        .excludes(backup, logs, time, gtid, before, destination, discard, cluster, serve);
     program.add("--database", &parsed.database, "the database's resource, if there are several");
     program.add("--json", &parsed.json, "the answer as a JSON object");
     program.add("--config", &parsed.tools_file, "MMM's: a file to read instead of mmm_tools.conf")
@@ -115,6 +119,19 @@ take_end(const command::Program& program, const RestoreWords& words, model::Rest
         end.time = time.value_or(0);
         RETURN_IF_ERROR(time);
         return {};
+    }
+    if (program.has("--before-gtid")) {
+        const auto one = model::Transactions::parse(trim(words.before, " \t\r\n'"));
+        RETURN_IF_ERROR(one);
+        const auto text = one->to_text();
+        const auto numbers = text.find(':');
+        if (text.empty() || text.find(',') != std::string::npos ||
+            (numbers != std::string::npos && text.find('-', numbers) != std::string::npos)) {
+            return Error{
+                Errc::bad_parameter,
+                "--before-gtid takes one transaction, like 0-1-181 or UUID:181"};
+        }
+        end.before = *one;
     }
     if (program.has("--to-gtid")) {
         const auto last = model::Transactions::parse(words.gtid);

@@ -148,6 +148,10 @@ constexpr std::array transfer_parameters{
         .shortdesc = "Last transactions of a restore",
         .longdesc = "As mmm_restore --to-gtid."},
     Parameter{
+        .name = "before_gtid",
+        .shortdesc = "First transaction that a restore leaves out",
+        .longdesc = "As mmm_restore --before-gtid."},
+    Parameter{
         .name = "allow_empty_tables",
         .type = boolean,
         .default_value = "false",

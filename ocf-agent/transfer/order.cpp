@@ -21,11 +21,15 @@ Result<copies::RestoreOrder> restore_order_of(const ocf::Parameters& given)
     const auto& time = given.text("to_time");
     const auto last = model::Transactions::parse(given.text("to_gtid"));
     order.wish.end.time = parse_number<std::int64_t>(time);
-    if (!last || (!time.empty() && !order.wish.end.time)) {
-        return Error{Errc::bad_parameter, "to_time or to_gtid cannot be read"};
+    const auto before = model::Transactions::parse(given.text("before_gtid"));
+    if (!last || !before || (!time.empty() && !order.wish.end.time)) {
+        return Error{Errc::bad_parameter, "to_time, to_gtid or before_gtid cannot be read"};
     }
     if (!last->empty()) {
         order.wish.end.transactions = *last;
+    }
+    if (!before->empty()) {
+        order.wish.end.before = *before;
     }
     return order;
 }

@@ -26,6 +26,7 @@
 #include "ocf-agent/transfer/progress.h"
 #include "ocf-agent/transfer/pump.h"
 #include "ocf-agent/transfer/replacement.h"
+#include "ocf-agent/transfer/writers_settings.h"
 
 #include <algorithm>
 #include <chrono>
@@ -68,6 +69,7 @@ public:
     /// Until the host replicates with the new data.
     Result<> run()
     {
+        RETURN_IF_ERROR(take_writers_settings(order_));
         RETURN_IF_ERROR(replacement_.find_places());
         auto copy = order_.resumes ? replacement_.resume() : receive();
         RETURN_IF_ERROR(copy);

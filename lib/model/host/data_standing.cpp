@@ -169,7 +169,7 @@ std::string describe_crash(const UncheckedTables& crash)
     add(crash.has_sequences, "its sequences");
     add(crash.has_unknown_xa, "its prepared XA transactions");
     add(!crash.altered.empty(),
-        cat("the tables of its last DDL statements (", join(crash.altered, ", "), ")"));
+        cat("the tables of its last statements (", join(crash.altered, ", "), ")"));
     add(!crash.emptied.empty(), of_memory);
     return cat(
         "its server has crashed, so ",

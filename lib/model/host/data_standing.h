@@ -50,6 +50,7 @@ struct LastComparison {
 ///   may have lost different commits.
 /// - Sequences and prepared XA transactions after a crash, and the tables of a DDL statement that a
 ///   writer may have executed without logging it.
+/// - InnoDB tables that MariaDB has lately committed without an XID (binlog_file.h).
 /// - MEMORY tables after any start.
 /// - Tables that somebody has written on the read-only master. Over the ring such a row replaces
 ///   the writer's, while the writer's replaces it.

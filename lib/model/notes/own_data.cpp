@@ -22,8 +22,9 @@ bool OwnData::continues(const OwnData& earlier, bool has_log_to_shutdown) const
 {
     const bool is_whole_copy =
         has_log_to_shutdown || (earlier.is_final && !earlier.executed.empty());
+    // Up to 0.6.0 the files had no identity where ibdata1 is not in the data directory.
     return host == earlier.host && executed.covers(earlier.executed) &&
-           (files == earlier.files || is_whole_copy);
+           (files == earlier.files || earlier.files.empty() || is_whole_copy);
 }
 
 std::string NotesReport::to_text() const

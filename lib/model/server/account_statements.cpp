@@ -122,20 +122,6 @@ create_statement(const ServerSeries& series, const Accounts& accounts, std::stri
     return cat("CREATE USER ", join(parts, ", "), never_expires(series), ";\n");
 }
 
-std::string grant_statements(const std::vector<Privilege>& privileges, const Accounts& accounts)
-{
-    std::map<std::string_view, Accounts> names_by_object;
-    for (const auto& privilege : privileges) {
-        names_by_object[privilege.object].emplace_back(privilege.name);
-    }
-    std::string text;
-    for (const auto& [object, names] : names_by_object) {
-        text +=
-            cat("GRANT ", join(names, ", "), " ON ", object, " TO ", join(accounts, ", "), ";\n");
-    }
-    return text;
-}
-
 Accounts at_network(const AccountNames& names, std::string_view user)
 {
     if (names.network == address_placeholder) {
@@ -164,6 +150,20 @@ monitor_statements(const ServerSeries& series, const Accounts& accounts, std::st
 }
 
 } // namespace
+
+std::string grant_statements(const std::vector<Privilege>& privileges, const Accounts& accounts)
+{
+    std::map<std::string_view, Accounts> names_by_object;
+    for (const auto& privilege : privileges) {
+        names_by_object[privilege.object].emplace_back(privilege.name);
+    }
+    std::string text;
+    for (const auto& [object, names] : names_by_object) {
+        text +=
+            cat("GRANT ", join(names, ", "), " ON ", object, " TO ", join(accounts, ", "), ";\n");
+    }
+    return text;
+}
 
 std::string_view identified_by(const ServerSeries& series)
 {

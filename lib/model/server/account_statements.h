@@ -45,6 +45,10 @@ std::string_view never_expires(const ServerSeries& series);
 /// be valid for account_statements().
 std::string privilege_statements(const ServerSeries& series, const AccountNames& names);
 
+/// Returns the GRANT statements that give these accounts these privileges.
+std::string grant_statements(
+    const std::vector<Privilege>& privileges, const std::vector<std::string>& accounts);
+
 /// An account with its password.
 struct NamedAccount {
     std::string user;

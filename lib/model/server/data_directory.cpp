@@ -38,6 +38,15 @@ std::vector<std::string> data_outside(const ServerOptions& options, std::string_
     return found;
 }
 
+std::string without_directories(std::string_view data_file_path)
+{
+    auto entries = split(data_file_path, ";");
+    for (auto& entry : entries) {
+        entry.erase(0, entry.rfind('/') + 1);
+    }
+    return join(entries, ";");
+}
+
 std::string why_no_copy(const std::vector<std::string>& outside, std::string_view datadir)
 {
     return cat(
@@ -45,7 +54,7 @@ std::string why_no_copy(const std::vector<std::string>& outside, std::string_vie
         datadir,
         " (",
         join(outside, ", "),
-        "): mmm-ha can replace only data that is inside the data directory; first move those parts "
+        "): mmm-ha can replace these only inside the data directory; first move those parts "
         "into it, and change my.cnf to match");
 }
 

@@ -12,22 +12,18 @@
 
 namespace mmm::model {
 
-/// The options and variables that can put a part of the data into another directory.
-constexpr std::array<std::string_view, 8> data_options{
-    "innodb_data_home_dir",
-    "innodb_log_group_home_dir",
-    "innodb_undo_directory",
-    "aria_log_dir_path",
-    "rocksdb_datadir",
-    "rocksdb_wal_dir",
-    "tokudb_data_dir",
-    "tokudb_log_dir"};
+/// The options and variables that put data which no copy has into another directory.
+constexpr std::array<std::string_view, 4> data_options{
+    "rocksdb_datadir", "rocksdb_wal_dir", "tokudb_data_dir", "tokudb_log_dir"};
 
 /// Relative to the data directory when it is in there.
 std::string within_datadir(std::string_view path, std::string_view datadir);
 
 /// Those of data_options that do so, like "innodb_log_group_home_dir=/fast".
 std::vector<std::string> data_outside(const ServerOptions& options, std::string_view datadir);
+
+/// A value of innodb_data_file_path without its directories, for a server on a copy.
+std::string without_directories(std::string_view data_file_path);
 
 /// Why such a host cannot get a copy of the data, and what to do.
 std::string why_no_copy(const std::vector<std::string>& outside, std::string_view datadir);

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/tools/model/control/restart_changes.h"
+#include "lib/model/server/restart_changes.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
@@ -71,36 +71,16 @@ std::vector<std::string> options_named_in(std::string_view option_file)
     return names;
 }
 
-/// A server completes what an option says: a path, a name without a value, or some of its switches.
-bool is_in_force(std::string_view option, std::string_view variable)
+bool is_secret_setting(const std::string& name)
 {
-    const auto wanted = shown_value(option);
-    const auto now = shown_value(variable);
-    if (wanted == now || (option == "ON" && !now.empty() && now != "0")) {
-        return true;
-    }
-    if (now.find('/') != std::string::npos) {
-        auto path =
-            trim(std::string_view(wanted).substr(wanted.starts_with("/var/run/") ? 4 : 0), "./");
-        if (now.ends_with(".index")) { // MySQL shows "bin.log.index" as "bin.index"
-            path = path.substr(0, path.find('.', path.rfind('/') + 1));
-        }
-        return !path.empty() && now.find(path) != std::string::npos;
-    }
-    const auto asked = split(wanted, ", ");
-    const auto parts = split(now, ", ");
-    const bool is_partial = now.find('=') != std::string::npos || contains(asked, "traditional") ||
-                            contains(asked, "ansi");
-    return (is_partial || asked.size() == parts.size()) &&
-           std::ranges::all_of(asked, [&](const auto& part) { return contains(parts, part); });
+    return std::ranges::any_of(
+        std::array{"password", "pwd", "auth", "token", "filekey"},
+        [&](const char* ending) { return name.ends_with(ending); });
 }
 
 std::string value_for_display(const std::string& name, std::string_view value)
 {
-    const bool is_secret = std::ranges::any_of(
-        std::array{"password", "pwd", "auth", "token", "filekey"},
-        [&](const char* ending) { return name.ends_with(ending); });
-    return is_secret ? "(secret)" : cat("\"", printable(value), "\"");
+    return is_secret_setting(name) ? "(secret)" : cat("\"", printable(value), "\"");
 }
 
 std::string_view origin_of(const RunningSettings& running, const std::string& name)
@@ -135,21 +115,46 @@ ServerOptions compiled_defaults(std::string_view help)
 
 } // namespace
 
+/// A server completes what an option says: a path, a name without a value, or some of its switches.
+bool is_in_force(std::string_view option, std::string_view variable)
+{
+    const auto wanted = shown_value(option);
+    const auto now = shown_value(variable);
+    if (wanted == now || (option == "ON" && !now.empty() && now != "0")) {
+        return true;
+    }
+    if (now.find('/') != std::string::npos) {
+        auto path =
+            trim(std::string_view(wanted).substr(wanted.starts_with("/var/run/") ? 4 : 0), "./");
+        if (now.ends_with(".index")) { // MySQL shows "bin.log.index" as "bin.index"
+            path = path.substr(0, path.find('.', path.rfind('/') + 1));
+        }
+        return !path.empty() && now.find(path) != std::string::npos;
+    }
+    const auto asked = split(wanted, ", ");
+    const auto parts = split(now, ", ");
+    const bool is_partial = now.find('=') != std::string::npos || contains(asked, "traditional") ||
+                            contains(asked, "ansi");
+    return (is_partial || asked.size() == parts.size()) &&
+           std::ranges::all_of(asked, [&](const auto& part) { return contains(parts, part); });
+}
+
 std::vector<std::string> defaults_command(const ServerSeries& series, const std::string& program)
 {
     if (series.family == ServerFamily::mariadb || origins_statement(series).empty()) {
         return {};
     }
+    return command_without_files(program, {"--verbose", "--help"});
+}
+
+std::vector<std::string>
+command_without_files(const std::string& program, const std::vector<std::string>& options)
+{
     // As nobody: even for its help the program opens the keyring, and creates one that is missing.
-    return {
-        "/usr/bin/setpriv",
-        "--reuid=65534",
-        "--regid=65534",
-        "--clear-groups",
-        program,
-        "--no-defaults",
-        "--verbose",
-        "--help"};
+    auto argv = split("/usr/bin/setpriv --reuid=65534 --regid=65534 --clear-groups");
+    argv.insert(argv.end(), {program, "--no-defaults"});
+    argv.insert(argv.end(), options.begin(), options.end());
+    return argv;
 }
 
 RunningSettings without_defaults(RunningSettings running, std::string_view help)
@@ -210,15 +215,45 @@ std::vector<std::string> changes_at_next_start(
     return lines;
 }
 
-std::vector<std::string> set_at_run_time(const RunningSettings& running)
+std::vector<std::string>
+digests_in_force(const ServerOptions& variables, const ServerOptions& in_files)
+{
+    const auto options = by_main_names(in_files, variables);
+    std::vector<std::string> digests;
+    for (const auto& [name, value] : variables) {
+        const auto option = options.find(main_name(name));
+        if (option != options.end() && is_in_force(option->second, value) &&
+            !is_secret_setting(name) && !is_set_by_cluster(name)) {
+            digests.push_back(digest_of(cat(name, "=", value)));
+        }
+    }
+    return digests;
+}
+
+std::vector<std::string>
+set_at_run_time(const RunningSettings& running, const std::vector<std::string>& in_force)
 {
     std::vector<std::string> lines;
     for (const auto& [name, value] : running.variables) {
-        if (origin_of(running, name) == "statement" && is_worth_a_line(running, name)) {
+        if (origin_of(running, name) == "statement" && is_worth_a_line(running, name) &&
+            !contains(in_force, digest_of(cat(name, "=", value)))) {
             lines.push_back(cat(name, " = ", value_for_display(name, value)));
         }
     }
     return lines;
+}
+
+std::string variable_of_option(const std::string& option, const ServerOptions& variables)
+{
+    const auto found = std::ranges::find_if(variables, [&](const auto& variable) {
+        return main_name(variable.first) == main_name(option);
+    });
+    return found == variables.end() ? "" : found->first;
+}
+
+std::string option_of_variable(const std::string& variable)
+{
+    return variable == "time_zone" ? "default_time_zone" : main_name(variable);
 }
 
 } // namespace mmm::model

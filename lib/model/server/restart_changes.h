@@ -25,6 +25,10 @@ std::string origins_statement(const ServerSeries& series);
 /// The command that prints what without_defaults() needs; empty if nothing is needed.
 std::vector<std::string> defaults_command(const ServerSeries& series, const std::string& program);
 
+/// Runs the server's program so that it touches no file of the running server.
+std::vector<std::string>
+command_without_files(const std::string& program, const std::vector<std::string>& options);
+
 /// MySQL counts a variable as set when any session has set its own copy. So an origin is dropped
 /// if the value is the default that `help` names, or if `help` has no option for it.
 RunningSettings without_defaults(RunningSettings running, std::string_view help);
@@ -34,8 +38,22 @@ RunningSettings without_defaults(RunningSettings running, std::string_view help)
 std::vector<std::string> changes_at_next_start(
     const RunningSettings& running, const ServerOptions& in_files, std::string_view own_file);
 
+/// A digest for each variable that has the value which the option files give it.
+std::vector<std::string>
+digests_in_force(const ServerOptions& variables, const ServerOptions& in_files);
+
 /// "max_connections = 500" for each value that SET GLOBAL may have given, for who cannot read the
-/// files.
-std::vector<std::string> set_at_run_time(const RunningSettings& running);
+/// files. `in_force` are the host's digests_in_force().
+std::vector<std::string>
+set_at_run_time(const RunningSettings& running, const std::vector<std::string>& in_force = {});
+
+/// The variable that an option sets, among those of a server; empty if it has none.
+std::string variable_of_option(const std::string& option, const ServerOptions& variables);
+
+/// The option that sets a variable.
+std::string option_of_variable(const std::string& variable);
+
+/// Whether a variable has the value of an option, as the server understands that.
+bool is_in_force(std::string_view option, std::string_view variable);
 
 } // namespace mmm::model

@@ -344,17 +344,24 @@ std::vector<std::string> judged_variables()
     return names;
 }
 
-std::vector<std::string>
-differing_variables(const ServerVariables& one, const ServerVariables& other)
+std::vector<std::string> compared_variables()
 {
     std::vector<std::string> names;
     for (const auto& rule : variable_rules) {
-        for (const auto& name : split(rule.treatment == compared ? rule.names : "")) {
-            if (one.contains(name) && other.contains(name) && one.at(name) != other.at(name)) {
-                names.push_back(name);
-            }
+        for (auto& name : split(rule.treatment == compared ? rule.names : "")) {
+            names.push_back(std::move(name));
         }
     }
+    return names;
+}
+
+std::vector<std::string>
+differing_variables(const ServerVariables& one, const ServerVariables& other)
+{
+    auto names = compared_variables();
+    std::erase_if(names, [&](const std::string& name) {
+        return !one.contains(name) || !other.contains(name) || one.at(name) == other.at(name);
+    });
     return names;
 }
 
@@ -370,7 +377,7 @@ std::string variable_table_text()
         "\n## Warned of",
         judged,
         rows_of_manual(warned),
-        "\n## Warned of when the masters differ",
+        "\n## Warned of when the hosts differ",
         plain,
         rows_of_manual(compared),
         "\n## Set by the agent",

@@ -22,7 +22,7 @@ using ServerVariables = std::map<std::string, std::string, std::less<>>;
 enum class Treatment : std::uint8_t {
     refused,  ///< a bad value is a fault of the preflight
     warned,   ///< a bad value is a warning
-    compared, ///< a warning when two masters differ
+    compared, ///< a warning when two hosts differ
     set_by_agent,
     harmless
 };
@@ -57,6 +57,9 @@ std::string modern_name(std::string_view name);
 
 /// Returns the variables that the preflight must read, under their old and new names.
 std::vector<std::string> judged_variables();
+
+/// Those that change an application's results or limits.
+std::vector<std::string> compared_variables();
 
 /// Those that an application depends on, and that both servers have with different values.
 std::vector<std::string>

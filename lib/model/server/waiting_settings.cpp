@@ -18,16 +18,20 @@ constexpr std::string_view unreadable_settings_word = "?unreadable";
 
 } // namespace
 
+std::string digest_of(std::string_view text)
+{
+    std::uint32_t digest = 2166136261U; // FNV-1a
+    for (const char byte : text) {
+        digest = (digest ^ static_cast<unsigned char>(byte)) * 16777619U;
+    }
+    return cat(digest);
+}
+
 ServerOptions digests_of(const ServerOptions& options)
 {
     ServerOptions digests;
     for (const auto& [name, value] : options) {
-        // FNV-1a: the same in every version of this program.
-        std::uint32_t digest = 2166136261U;
-        for (const char byte : value) {
-            digest = (digest ^ static_cast<unsigned char>(byte)) * 16777619U;
-        }
-        digests[name] = cat(digest);
+        digests[name] = digest_of(value);
     }
     return digests;
 }

@@ -11,6 +11,9 @@
 
 namespace mmm::model {
 
+/// A number that is the same in every version of this program.
+std::string digest_of(std::string_view text);
+
 /// The options with a digest in place of each value, which may be a password.
 ServerOptions digests_of(const ServerOptions& options);
 

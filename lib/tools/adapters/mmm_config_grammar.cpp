@@ -94,8 +94,9 @@ std::optional<Tag> parse_tag(std::string_view line, std::string_view file)
     const auto blank = std::min(inner.find_first_of(mmm_blanks), inner.size());
     tag.word = inner.substr(0, blank);
     tag.name = trim(inner.substr(blank));
-    const bool is_named_well = tag.name.empty() || is_name(tag.name) ||
-                               (tag.word == "host" && is_name_with_domain(tag.name, file));
+    const bool is_named_well =
+        tag.name.empty() || is_name(tag.name) ||
+        ((tag.word == "host" || tag.word == "server") && is_name_with_domain(tag.name, file));
     return is_name(tag.word) && is_named_well ? std::optional(tag) : std::nullopt;
 }
 
@@ -226,7 +227,8 @@ private:
 
     void open(const Tag& tag)
     {
-        const auto* kind = model::find_mmm_section(tag.word);
+        const auto* kind =
+            is_ours_ || tag.word != "server" ? model::find_mmm_section(tag.word) : nullptr;
         known_ = kind != nullptr && kind->named == !tag.name.empty();
         if (kind == nullptr) {
             into_.errors.push_back(cat("Invalid section ", shown(tag.word), " ", place()));
@@ -255,7 +257,9 @@ private:
         const auto value = trim(line.substr(end + (has_sign ? 1 : 0)), mmm_blanks);
         has_value = has_value || has_sign;
         const auto section = in_section_ ? section_ : MmmSection::top;
-        if (!is_name(name) || !has_value) {
+        if (section == MmmSection::server && known_) {
+            read_server_option(name, has_value && (has_sign || !value.empty()) ? value : "ON");
+        } else if (!is_name(name) || !has_value) {
             wrong_line(why_no_directive(name, has_value));
         } else if (!in_section_ && name == "include") {
             const auto odd = what_is_odd(value);
@@ -273,6 +277,29 @@ private:
             tell_unknown(name);
         } else {
             read_value(*row, value);
+        }
+    }
+
+    /// As my.cnf has it. The server itself is asked whether it knows the name and the value.
+    void read_server_option(std::string name, std::string_view text)
+    {
+        std::ranges::replace(name, '-', '_');
+        auto value = text.starts_with("= ") || text == "=" ? trim(text.substr(1)) : text;
+        const bool has_quotes = value.starts_with('"') || value.starts_with('\'');
+        const auto end = has_quotes ? value.rfind(value.front()) : 0;
+        const auto rest = has_quotes ? trim(value.substr(end + 1)) : "";
+        value = has_quotes ? value.substr(1, end - 1) : model::without_comment(value);
+        if (!std::ranges::all_of(split(name, "."), is_name) || name.empty()) {
+            wrong_line(find_look_alike(name));
+        } else if (has_quotes && (end == 0 || !(rest.empty() || rest.starts_with('#')))) {
+            wrong_line("a quote that is not closed at the end of the value");
+        } else if (const auto look_alike = find_look_alike(value); !look_alike.empty()) {
+            wrong_line(look_alike);
+        } else if (model::is_clusters_option(name.substr(name.starts_with("loose_") ? 6 : 0))) {
+            into_.errors.push_back(
+                cat("The cluster itself sets ", name, "; remove that setting ", place()));
+        } else {
+            add(name, value);
         }
     }
 

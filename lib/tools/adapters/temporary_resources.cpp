@@ -240,6 +240,26 @@ Result<std::string> remove_temporary(std::string_view cib, const std::vector<std
     return text_of_sections(*sections);
 }
 
+Result<std::string>
+remove_parameter_sets(std::string_view cib, const std::string& clone, std::string_view id_prefix)
+{
+    const auto sections = read_cib_sections(cib);
+    RETURN_IF_ERROR(sections);
+    for (auto* outer = sections->resources->children; outer != nullptr; outer = outer->next) {
+        const bool is_meant = outer->type == XML_ELEMENT_NODE && attribute_of(outer, "id") == clone;
+        auto* primitive = is_meant ? find_element(outer, "primitive") : nullptr;
+        for (auto* set = primitive == nullptr ? nullptr : primitive->children; set != nullptr;) {
+            auto* next = set->next;
+            if (set->type == XML_ELEMENT_NODE && attribute_of(set, "id").starts_with(id_prefix)) {
+                xmlUnlinkNode(set);
+                xmlFreeNode(set);
+            }
+            set = next;
+        }
+    }
+    return text_of_sections(*sections);
+}
+
 Result<> put_temporary_resources(
     const CibTools& cib,
     const std::vector<TemporaryResource>& resources,

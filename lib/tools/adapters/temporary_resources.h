@@ -45,4 +45,8 @@ Result<> put_temporary_resources(
 Result<> drop_temporary_resources(
     const CibTools& cib, const std::vector<std::string>& ids, Deadline deadline);
 
+/// The CIB without those sets of attributes of a clone's resource whose ids begin so. Pure.
+Result<std::string>
+remove_parameter_sets(std::string_view cib, const std::string& clone, std::string_view id_prefix);
+
 } // namespace mmm::cluster

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/saved_text.h"
 #include "lib/base/text.h"
+#include "lib/model/host/known_backups.h"
 #include "lib/tools/copies/file_moves.h"
 
 #include <algorithm>
@@ -74,13 +75,18 @@ Result<> take_setting(BackupSettings& settings, const std::string& name, const s
         return value.starts_with('/') ? Result<>()
                                       : wrong_setting(name, "has to be an absolute path");
     }
+    if (name == "max_backup_age" || name == "max_archive_age") { // mmm_mond reads these
+        return model::parse_age_limit(value) >= 0
+                   ? Result<>()
+                   : wrong_setting(name, "has to be 0, or a time like 5m, 26h or 8d");
+    }
     const auto known = std::ranges::find_if(
         command_settings, [&](const auto& each) { return each.first == name; });
     if (known == command_settings.end()) {
         return wrong_setting(
             name,
-            "is not a setting; the settings are directory, put, get, list, remove, encrypt and "
-            "decrypt");
+            "is not a setting; the settings are directory, put, get, list, remove, encrypt, "
+            "decrypt, max_backup_age and max_archive_age");
     }
     auto words = words_of(name, value);
     RETURN_IF_ERROR(words);

@@ -8,6 +8,7 @@
 #include "lib/base/text.h"
 #include "lib/tools/copies/backup_tool.h"
 #include "lib/tools/copies/child_program.h"
+#include "lib/tools/copies/data_mounts.h"
 #include "lib/tools/copies/data_places.h"
 #include "lib/tools/copies/early_writing.h"
 #include "lib/tools/copies/file_moves.h"
@@ -15,6 +16,7 @@
 #include "lib/tools/copies/machine_share.h"
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/secret_options.h"
+#include "lib/tools/copies/server_files.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/data_files.h"
 
@@ -168,6 +170,7 @@ Result<> take_by_tool(
 Result<> pack(
     const std::string& directory,
     const std::vector<std::string>& left_out,
+    const std::vector<config::DataHome>& homes,
     int output,
     const Stopped& stopped)
 {
@@ -185,7 +188,15 @@ Result<> pack(
     for (const auto& file : left_out) {
         argv.push_back(cat("--exclude=./", file));
     }
-    argv.emplace_back(".");
+    std::vector<std::string> members{"."};
+    for (const auto& home : homes) { // each copy has their files at its top
+        const auto place = (std::filesystem::path(directory) / home.directory).string();
+        for (const auto& name : files_of_home(home, place)) {
+            argv.push_back(cat("--exclude=./", home.directory, "/", name));
+            members.insert(members.end(), {cat("--directory=", place), name});
+        }
+    }
+    argv.insert(argv.end(), members.begin(), members.end());
     return run_to_end({.argv = std::move(argv), .output = output}, stopped);
 }
 
@@ -207,7 +218,7 @@ take_clone(const LocalServer& server, int output, const Stopped& stopped, const 
              return !noted || wishes.notes.empty() ? noted : note_position(wishes.notes, *position);
          },
          // No key shall lie beside the data that it protects.
-         [&] { return pack(directory, places->keys, output, stopped); }});
+         [&] { return pack(directory, places->keys, {}, output, stopped); }});
     const auto removed = remove_tree(directory);
     remove_if_empty(std::filesystem::path(directory).parent_path().string());
     RETURN_IF_ERROR(done);
@@ -251,8 +262,12 @@ Result<> take_copy(
     if (has_tool(way)) {
         return take_by_tool(server, way, output, stopped, options);
     }
-    return way == CopyWay::files ? pack(server.datadir, {}, output, stopped)
-                                 : take_clone(server, output, stopped, options);
+    if (way != CopyWay::files) {
+        return take_clone(server, output, stopped, options);
+    }
+    const auto files = read_server_files(server);
+    RETURN_IF_ERROR(files);
+    return pack(server.datadir, {}, files->homes, output, stopped);
 }
 
 Result<CopyNotes> read_notes(const std::string& directory)

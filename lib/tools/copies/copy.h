@@ -35,6 +35,16 @@ Result<model::ServerFacts> read_local_facts(const LocalServer& server, Deadline 
 Result<model::CopySource>
 observe_source(const LocalServer& server, const std::string& host, Deadline deadline);
 
+using AskSource = std::function<Result<db::Rows>(const std::string& statement)>;
+
+/// The same by another account, for a server that the agent cannot log in to yet.
+Result<model::CopySource> observe_source(
+    const LocalServer& server,
+    const std::string& host,
+    const model::ServerFacts& facts,
+    const AskSource& ask,
+    bool sees_all_tables);
+
 /// The way that costs the server least, once it is sure that it can go it. Errors: those of
 /// model::choose_copy_way(); missing_software or access_denied, with the statement that an operator
 /// has to type.

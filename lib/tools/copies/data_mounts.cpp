@@ -9,9 +9,26 @@
 #include "lib/tools/copies/steps.h"
 
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <functional>
+
 namespace mmm::copies {
+
+namespace {
+
+auto belongs_to(const config::DataHome& home)
+{
+    return [&home](std::string_view name) {
+        return std::ranges::any_of(home.patterns, [&](const std::string& pattern) {
+            return ::fnmatch(pattern.c_str(), std::string(name).c_str(), 0) == 0;
+        });
+    };
+}
+
+} // namespace
 
 Result<std::vector<std::string>> mounts_below(const std::string& datadir)
 {
@@ -44,10 +61,13 @@ Result<> bring_part_to_mount(const std::string& part, const std::string& mount)
         return {};
     }
     const auto copied = cat(part.substr(0, part.rfind('/')), "/.mmm-copied");
+    RETURN_IF_ERROR(remove_tree(copied));
+    RETURN_IF_ERROR(remove_tree(new_part_of(mount)));
+    if (rename_file(part, new_part_of(mount))) { // a home may be on the same file system
+        return sync_file(mount);
+    }
     return run_steps(
-        {[&] { return remove_tree(copied); },
-         [&] { return remove_tree(new_part_of(mount)); },
-         [&] { return copy_tree(part, new_part_of(mount)); },
+        {[&] { return copy_tree(part, new_part_of(mount)); },
          [&] {
              return ::syncfs(open_guarded(mount, O_RDONLY).get()) == 0
                         ? Result<>()
@@ -71,6 +91,34 @@ Result<> fill_mount(const std::string& mount)
     }
     RETURN_IF_ERROR(move_entries(new_part_of(mount), mount, is_data));
     return remove_tree(new_part_of(mount));
+}
+
+std::vector<std::string> files_of_home(const config::DataHome& home, const std::string& directory)
+{
+    auto names = names_in(directory).value_or({});
+    std::erase_if(names, std::not_fn(belongs_to(home)));
+    return names;
+}
+
+Result<> bring_files_home(const config::DataHome& home, const std::string& data)
+{
+    const bool is_outside = home.directory.starts_with('/');
+    auto folder = is_outside ? ".mmm-home" + home.directory : home.directory;
+    if (is_outside) {
+        std::ranges::replace(folder, '/', '-');
+    }
+    const auto part = cat(data, "/", folder);
+    if (!is_outside || !files_of_home(home, data).empty()) {
+        RETURN_IF_ERROR(make_directories_in(data, folder));
+        RETURN_IF_ERROR(move_entries(data, part, belongs_to(home)));
+    }
+    return is_outside ? bring_part_to_mount(part, home.directory) : Result<>();
+}
+
+Result<> clear_home(const config::DataHome& home)
+{
+    RETURN_IF_ERROR(make_directory(old_part_of(home.directory)));
+    return move_entries(home.directory, old_part_of(home.directory), belongs_to(home));
 }
 
 std::string old_part_of(const std::string& mount)

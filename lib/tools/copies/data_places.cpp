@@ -31,12 +31,30 @@ namespace {
 
 namespace fs = std::filesystem;
 
-template<typename Step>
-Result<> for_each_mount(const DataPlaces& places, const Step& step)
+std::vector<config::DataHome> homes_outside(const DataPlaces& places)
 {
-    return for_each_step(places.mounts, [&](const std::string& name) {
-        return step(cat(places.datadir, "/", name));
-    });
+    auto homes = places.homes;
+    std::erase_if(homes, [](const auto& home) { return !home.directory.starts_with('/'); });
+    return homes;
+}
+
+/// The mounts and the homes that have a part of the old data and of the new in themselves.
+std::vector<std::string> directories_with_parts(const DataPlaces& places)
+{
+    std::vector<std::string> directories;
+    for (const auto& name : places.mounts) {
+        directories.push_back(cat(places.datadir, "/", name));
+    }
+    for (const auto& home : homes_outside(places)) {
+        directories.push_back(home.directory);
+    }
+    return directories;
+}
+
+template<typename Step>
+Result<> for_each_part(const DataPlaces& places, const Step& step)
+{
+    return for_each_step(directories_with_parts(places), step);
 }
 
 /// Around the new data, and around what else is made for it.
@@ -54,13 +72,16 @@ std::string leaving(const DataPlaces& places)
 /// The root of a file system keeps owner and mode of its own.
 Result<> clear_place(const DataPlaces& places)
 {
+    RETURN_IF_ERROR(for_each_step(homes_outside(places), clear_home));
     if (!places.inside) {
         return rename_file(places.datadir, places.outgoing);
     }
     const auto can_move = [&](std::string_view name) {
         return is_data(name) && !contains(places.mounts, name);
     };
-    RETURN_IF_ERROR(for_each_mount(places, clear_mount));
+    RETURN_IF_ERROR(for_each_step(places.mounts, [&](const std::string& name) {
+        return clear_mount(cat(places.datadir, "/", name));
+    }));
     RETURN_IF_ERROR(make_directory(leaving(places)));
     RETURN_IF_ERROR(move_entries(places.datadir, leaving(places), can_move));
     return rename_file(leaving(places), places.outgoing);
@@ -68,10 +89,10 @@ Result<> clear_place(const DataPlaces& places)
 
 Result<> fill_place(const DataPlaces& places, const std::string& data)
 {
+    RETURN_IF_ERROR(for_each_part(places, fill_mount));
     if (!places.inside) {
         return rename_file(data, places.datadir);
     }
-    RETURN_IF_ERROR(for_each_mount(places, fill_mount));
     RETURN_IF_ERROR(move_entries(data, places.datadir, is_data));
     return remove_tree(data);
 }
@@ -92,7 +113,7 @@ Result<> finish_exchange(const DataPlaces& places)
          [&] { return place_log_states(places.logs, data); },
          [&] { return fill_place(places, data); }});
     remove_if_empty(frame_of(places));
-    static_cast<void>(for_each_mount(places, sync_file));
+    static_cast<void>(for_each_part(places, sync_file));
     static_cast<void>(sync_file(places.datadir));
     static_cast<void>(sync_file(fs::path(places.datadir).parent_path()));
     return done;
@@ -194,6 +215,9 @@ Result<> begin_exchange(const DataPlaces& places)
     RETURN_IF_ERROR(keep_mode(places));
     RETURN_IF_ERROR(label_like(places.datadir, places.incoming));
     RETURN_IF_ERROR(for_each_step(folders, make_folder));
+    RETURN_IF_ERROR(for_each_step(places.homes, [&](const config::DataHome& home) {
+        return bring_files_home(home, places.incoming);
+    }));
     RETURN_IF_ERROR(for_each_step(places.mounts, bring_part));
     const auto data = open_guarded(places.incoming, O_RDONLY | O_DIRECTORY);
     if (::syncfs(data.get()) != 0) {
@@ -221,8 +245,8 @@ LogBases logs_elsewhere(const ServerFiles& files)
 std::vector<std::string> parts_of_old_data(const DataPlaces& places)
 {
     auto parts = places_of_old_logs(places.logs);
-    for (const auto& name : places.mounts) {
-        parts.push_back(old_part_of(cat(places.datadir, "/", name)));
+    for (const auto& directory : directories_with_parts(places)) {
+        parts.push_back(old_part_of(directory));
     }
     parts.push_back(places.outgoing);
     return parts;
@@ -258,6 +282,16 @@ Result<DataPlaces> places_of(const LocalServer& server)
     RETURN_IF_ERROR(files);
     if (!files->data_elsewhere.empty()) {
         return Error{Errc::refused, model::why_no_copy(files->data_elsewhere, server.datadir)};
+    }
+    places.homes = files->homes;
+    for (const auto& home : homes_outside(places)) {
+        if (!fs::is_directory(home.directory, failed)) {
+            return Error{
+                Errc::bad_on_this_host,
+                cat("my.cnf puts InnoDB's or Aria's files into \"",
+                    home.directory,
+                    "\", which is not a directory; create it for the server's account")};
+        }
     }
     places.logs = logs_elsewhere(*files);
     places.folders = folders_inside(*files);
@@ -303,7 +337,7 @@ Result<> remove_old_data(const DataPlaces& places)
         {[&] { return remove_old_logs(places.logs); },
          [&] { return remove_tables_elsewhere(places.outgoing, places.datadir); },
          [&] {
-             return for_each_mount(
+             return for_each_part(
                  places, [](auto mount) { return remove_tree(old_part_of(mount)); });
          },
          [&] { return remove_tree(places.outgoing); }});
@@ -361,6 +395,11 @@ Result<> remove_kept_data(const DataPlaces& places)
 Result<> empty_data(const DataPlaces& places)
 {
     RETURN_IF_ERROR(remove_tables_elsewhere(places.datadir, places.incoming));
+    for (const auto& home : homes_outside(places)) {
+        RETURN_IF_ERROR(for_each_step(files_of_home(home, home.directory), [&](const auto& name) {
+            return remove_tree(cat(home.directory, "/", name));
+        }));
+    }
     return empty_folder(places, "");
 }
 
@@ -375,7 +414,7 @@ Result<> remove_new_data(const DataPlaces& places)
     // Once an exchange has begun, what is on the mounts is a part of the data.
     if (exchange_state(places) != Exchange::interrupted) {
         RETURN_IF_ERROR(
-            for_each_mount(places, [](auto mount) { return remove_tree(new_part_of(mount)); }));
+            for_each_part(places, [](auto mount) { return remove_tree(new_part_of(mount)); }));
     }
     return remove_tree(frame_of(places));
 }

@@ -9,6 +9,8 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/config/data_homes.h"
+#include "lib/model/server/data_directory.h"
 #include "lib/tools/copies/local_server.h"
 #include "lib/tools/copies/log_places.h"
 
@@ -26,7 +28,8 @@ struct DataPlaces {
     LogBases logs;        ///< those that are not in datadir
     std::vector<std::string> mounts; ///< the names of file systems in datadir (data_mounts.h)
     std::vector<std::string>
-        folders;                   ///< in datadir, for logs and temporary files: no copy has them
+        folders; ///< in datadir, for logs and temporary files: no copy has them
+    std::vector<config::DataHome> homes;
     std::vector<std::string> keys; ///< files_needed_to_start() of host_files.h
 };
 

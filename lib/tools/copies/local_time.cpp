@@ -57,13 +57,15 @@ std::string local_time_text(std::int64_t seconds)
 Result<std::int64_t> parse_local_time(const std::string& text)
 {
     constexpr std::size_t blank_at = 10;
-    std::string plain(trim(text));
+    std::string plain(trim(text, " \t\r\n#"));
     if (plain.size() > blank_at && plain[blank_at] == 'T') {
         plain[blank_at] = ' ';
     }
     std::tm parts{};
     std::tm zone{};
-    const auto* end = ::strptime(plain.c_str(), time_form, &parts);
+    // mariadb-binlog and mysqlbinlog print "#261218  5:29:00".
+    const bool is_of_binlog = plain.find_first_not_of("0123456789") == 6;
+    const auto* end = ::strptime(plain.c_str(), is_of_binlog ? "%y%m%d %T" : time_form, &parts);
     const bool has_zone = end != nullptr && *end != '\0';
     end = has_zone ? ::strptime(end, " %z", &zone) : end;
     auto in_utc = parts;

@@ -14,7 +14,8 @@ namespace mmm::copies {
 /// in the hour that a clock shows twice.
 std::string local_time_text(std::int64_t seconds);
 
-/// That text; also with "T" for the blank, and with "Z" or "+01:00" behind. Errors: bad_parameter,
+/// That text; also with "T" for the blank, and with "Z" or "+01:00" behind; or as
+/// mariadb-binlog prints it. Errors: bad_parameter,
 /// also for a time that this host's clock shows twice or never.
 Result<std::int64_t> parse_local_time(const std::string& text);
 

@@ -78,7 +78,7 @@ Result<> Restoration::choose()
     const auto& wish = order_.wish;
     const auto list = list_backups(store_);
     RETURN_IF_ERROR(list);
-    const bool has_end = wish.end.time || wish.end.transactions;
+    const bool has_end = wish.end.is_given();
     const bool reads_archive = order_.logs.empty() && (has_end || wish.backup.empty());
     const auto archive =
         reads_archive ? read_archive(store_, {model::Landmarks(list->backups, wish.end.time)})
@@ -201,7 +201,8 @@ std::uint64_t Restoration::stored_log_bytes() const
 Result<> Restoration::check_space(const RestorePlace& place) const
 {
     // Of loose logs, and up to a GTID, only a part may be needed.
-    const bool takes_all = logs_.empty() && !order_.wish.end.transactions;
+    const bool takes_all =
+        logs_.empty() && !order_.wish.end.transactions && !order_.wish.end.before;
     return check_room(place, takes_all ? stored_log_bytes() : 0);
 }
 
@@ -342,8 +343,7 @@ Result<> Restoration::compare_tables(const std::string& directory) const
 Result<> Restoration::leave_out(const model::Transactions& had, const std::string& directory)
 {
     const auto& told = backup().position.transactions;
-    const auto& end = order_.wish.end;
-    const bool has_end = end.time || end.transactions;
+    const bool has_end = order_.wish.end.is_given();
     if (!had.covers(told.of_writers()) || (has_end && !spool_.end.covers(had.of_writers()))) {
         return Error{
             Errc::tool_failed,

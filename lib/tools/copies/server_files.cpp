@@ -28,6 +28,18 @@ constexpr std::array<std::string_view, 7> options_for_good{
     "innodb_data_file_path",
     "lower_case_table_names"};
 
+/// A copy has all its files at its top. It may also lack the tables of time zones.
+constexpr std::array<std::string_view, 4> options_not_for_copies{
+    "innodb_doublewrite_dir",
+    "innodb_temp_tablespaces_dir",
+    "innodb_temp_data_file_path",
+    "default_time_zone"};
+
+std::string value_for_copy(std::string_view name, const std::string& value)
+{
+    return name == "innodb_data_file_path" ? model::without_directories(value) : value;
+}
+
 bool names_a_key(std::string_view option)
 {
     return option.find("key") != std::string_view::npos ||
@@ -82,6 +94,7 @@ ServerFiles server_files_in(const model::OptionList& options, const LocalServer&
                 value.substr(value.starts_with(of_a_file) ? of_a_file.size() : 0), server.datadir));
         }
     }
+    files.homes = config::data_homes(model::by_name(options), server.datadir);
     files.data_elsewhere = model::data_outside(model::by_name(options), server.datadir);
     return files;
 }
@@ -91,7 +104,8 @@ std::vector<std::string> options_of_empty_server(const model::OptionList& option
     std::vector<std::string> needed;
     for (const auto& option : options) {
         if (std::ranges::count(options_for_good, option.name) > 0) {
-            needed.push_back(cat("--", option.name, "=", option.value.value_or("")));
+            needed.push_back(cat(
+                "--", option.name, "=", value_for_copy(option.name, option.value.value_or(""))));
         }
     }
     return needed;
@@ -130,8 +144,10 @@ std::string loose_option_file(const model::OptionList& options)
     std::string text = "[mysqld]\n";
     for (const auto& [name, value, spelling] : options) {
         const bool is_loose = spelling.size() > name.size();
-        text +=
-            cat(is_loose ? "" : "loose-", spelling, value ? "=" + option_value(*value) : "", "\n");
+        const auto assigned = value ? "=" + option_value(value_for_copy(name, *value)) : "";
+        if (std::ranges::count(options_not_for_copies, name) == 0) {
+            text += cat(is_loose ? "" : "loose-", spelling, assigned, "\n");
+        }
     }
     return text;
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/config/data_homes.h"
 #include "lib/model/server/data_directory.h"
 #include "lib/model/server/server_options.h"
 #include "lib/tools/copies/local_server.h"
@@ -23,7 +24,8 @@ struct ServerFiles {
     /// relay_log_index).
     std::string binary_index;
     std::string relay_index;
-    /// Options that keep data outside the data directory: "innodb_log_group_home_dir=/fast".
+    std::vector<config::DataHome> homes;
+    /// Options that keep other data outside the data directory: "rocksdb_datadir=/fast".
     std::vector<std::string> data_elsewhere;
     /// What options name as keys and certificates, and as the keyrings of MySQL; paths as above.
     std::vector<std::string> keys;

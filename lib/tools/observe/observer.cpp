@@ -85,6 +85,13 @@ void correct_lags(model::Observation& seen, const Result<model::NameValues>& mea
     }
 }
 
+void take_reports(const Result<model::NameValues>& told, const auto& parse, auto& by_host)
+{
+    for (const auto& [host, text] : told.value_or({})) {
+        by_host[host] = parse(text);
+    }
+}
+
 } // namespace
 
 Result<model::ClusterStatus>
@@ -154,10 +161,15 @@ void Observer::complete(
         return read_times(seen.roles, deadline);
     });
     // Also without servers: a full disk may be why none runs.
-    auto disks = std::async(std::launch::async, [&, name = seen.roles.database] {
-        return cluster::PacemakerTools(tools_).read_attribute_of_all(
-            model::attribute_name("disks", name), deadline);
-    });
+    const auto read_reports = [&](model::Stored what) {
+        return std::async(
+            std::launch::async, [&, name = model::attribute_name(what, seen.roles.database)] {
+                return cluster::PacemakerTools(tools_).read_attribute_of_all(name, deadline);
+            });
+    };
+    auto disks = read_reports("disks");
+    auto settings = read_reports("variables");
+    auto backups = read_reports("backed-up");
     if (const auto& dc = seen.cluster.status.dc; dc.empty()) {
         seen.is_at_work = true; // on an election
     } else if (model::awaits_pacemaker(seen)) {
@@ -180,9 +192,9 @@ void Observer::complete(
         }
     }
     correct_lags(seen, lags);
-    for (const auto& [host, text] : disks.get().value_or({})) {
-        seen.disks[host] = model::parse_disks(text);
-    }
+    take_reports(disks.get(), model::parse_disks, seen.disks);
+    take_reports(settings.get(), model::ReportedSettings::parse, seen.settings);
+    take_reports(backups.get(), model::KnownBackups::parse, seen.known_backups);
     if (!answers.empty()) {
         seen.unlisted = unlisted.get();
         seen.times = times.get();

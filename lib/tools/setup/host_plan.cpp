@@ -11,8 +11,10 @@
 #include "lib/model/server/server_version.h"
 #include "lib/model/server/shown_value.h"
 #include "lib/tools/setup/credentials_file.h"
+#include "lib/tools/setup/described_settings.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/server_in_use.h"
+#include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
 #include <iterator>
@@ -72,6 +74,26 @@ std::string inherited_by(
             : "");
 }
 
+DropAccounts step_to_drop(const HostSituation& situation, const std::vector<std::string>& accounts)
+{
+    return {
+        accounts,
+        model::on_this_server_only(
+            situation.series, cat("DROP USER ", join(accounts, ", "), ";\n"))};
+}
+
+std::string passwords_text(const HostAccounts& accounts, const HostSituation& situation)
+{
+    std::vector<MmmAccount> all{accounts.agent, accounts.replication};
+    for (const auto& user : situation.running_users) {
+        const auto password = present_password(situation, user);
+        if (password && std::ranges::count(all, user, &MmmAccount::user) == 0) {
+            all.push_back({user, *password});
+        }
+    }
+    return credentials_text(all);
+}
+
 /// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
 /// would come with a password, and its hosts still log in here.
 Result<std::optional<HostStep>> step_for_accounts(
@@ -116,6 +138,44 @@ Result<std::optional<HostStep>> step_for_accounts(
     }
     return std::optional<HostStep>(
         GrantPrivileges{users, model::on_this_server_only(situation.series, grants)});
+}
+
+/// The monitoring programs log in from the cluster's hosts to all of them.
+void add_monitoring_account(
+    const model::MmmConfig& config, const HostSituation& situation, std::vector<HostStep>& steps)
+{
+    const auto account = monitoring_account(config);
+    const auto file = credentials_text({account});
+    std::vector<WantedAccount> wanted;
+    std::vector<std::string> names;
+    for (const auto& address : member_addresses(config, situation.account_use)) {
+        const auto& name = names.emplace_back(account_name(account.user, address));
+        const bool exists = contains(situation.server.accounts, name);
+        wanted.push_back(
+            {name, account.password, exists, exists && situation.monitor_file == file});
+    }
+    if (!std::ranges::all_of(wanted, &WantedAccount::is_right)) {
+        const auto grants =
+            model::grant_statements(model::monitor_privileges(situation.series), names);
+        steps.emplace_back(
+            MakeAccounts{{account.user}, plan_account_change(situation.series, wanted, grants)});
+    }
+    if (situation.monitor_file != file) {
+        steps.emplace_back(MachineStep{
+            cat("write the monitoring's password into ", monitor_path),
+            split(cat("install -D -m 640 -o root -g haclient /dev/stdin ", monitor_path)),
+            file});
+    }
+    std::vector<std::string> dropped;
+    for (const auto& address : situation.account_use.earlier_addresses) {
+        const auto name = account_name(account.user, address);
+        if (contains(situation.server.accounts, name) && !contains(names, name)) {
+            dropped.push_back(name);
+        }
+    }
+    if (!dropped.empty()) {
+        steps.emplace_back(step_to_drop(situation, dropped));
+    }
 }
 
 /// All hosts must agree, since each may become the writer. So the description decides, not the
@@ -206,6 +266,10 @@ PlaceInCluster place_of(const model::MmmConfig& config, const HostSituation& sit
     place.masters = 0;
     place.has_source = !config.top.text("source").empty();
     place.options_of_site = model::options_of_site(situation.defaults, situation.settings);
+    const auto described = config.server(situation.name);
+    for (const auto& [name, entry] : described.all_given()) {
+        place.options_of_site[name] = entry.value;
+    }
     place.uses_gtid = config.top.text("gtid_mode") != "off";
     const auto first_id =
         parse_number<std::uint64_t>(config.top.text("first_server_id")).value_or(1);
@@ -265,10 +329,104 @@ void add_changes_of_running_server(
     }
 }
 
+Result<> add_account_steps(
+    const model::MmmConfig& config, const HostSituation& situation, std::vector<HostStep>& steps)
+{
+    const auto accounts = accounts_of(config);
+    RETURN_IF_ERROR(accounts);
+    const auto passwords = passwords_text(*accounts, situation);
+    auto for_accounts = step_for_accounts(config, *accounts, situation);
+    RETURN_IF_ERROR(for_accounts);
+    if (*for_accounts) {
+        steps.push_back(std::move(**for_accounts));
+    }
+    if (situation.credentials != passwords) {
+        // At once: the agent is locked out until the file has the account's password.
+        steps.emplace_back(WritePasswords{passwords_path(config), passwords});
+        // A link with an account of the site's own has a password of its own.
+        if (situation.replicates && situation.survey.link_user == accounts->replication.user) {
+            steps.emplace_back(TellReplica{
+                cat("SET autocommit = 1;\nSET sql_mode = '';\n",
+                    password_of_replica(situation.series, accounts->replication.password))});
+        }
+    }
+    const auto& present = situation.server.accounts;
+    RETURN_IF_ERROR(check_users_of_dropped_accounts(config, situation.account_use, present));
+    if (auto dropped = accounts_to_drop(config, situation.account_use, present); !dropped.empty()) {
+        steps.emplace_back(step_to_drop(situation, dropped));
+    }
+    // Before the settings that name them: a server does not start without its certificate.
+    steps.insert(
+        steps.end(), situation.certificates.steps.begin(), situation.certificates.steps.end());
+    if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
+        steps.emplace_back(EndExpiry{
+            expiring,
+            model::on_this_server_only(
+                situation.series,
+                cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
+    }
+    if (config.top.given("monitoring_password")) {
+        add_monitoring_account(config, situation, steps);
+    }
+    return {};
+}
+
+Result<> add_setting_steps(
+    const model::MmmConfig& config, const HostSituation& situation, std::vector<HostStep>& steps)
+{
+    const auto skips_names = skips_name_resolve(config, situation);
+    RETURN_IF_ERROR(skips_names);
+    const auto logs = log_names(
+        situation.logs, situation.replicates || situation.unit.empty() || situation.is_in_use);
+    auto place = place_of(config, situation);
+    place.skips_name_resolve = *skips_names;
+    const bool waits = situation.waits_for_apply();
+    RETURN_IF_ERROR(waits ? check_gtid_mode(situation.survey, place) : Result<>());
+    auto site = site_settings_in(situation.settings);
+    site.keep(situation.unit_options);
+    site.described = described_lines(config, situation.name);
+    auto settings = with_site_settings(settings_text(situation.series, place, logs), site);
+    settings = waits ? interim_settings(settings, situation.settings) : settings;
+    const auto& option_file = situation.option_file_without_settings;
+    const auto reason = waits ? reason_to_restart(situation.survey, place) : "";
+    const bool has_news =
+        situation.settings != settings || !option_file.empty() || situation.certificates.is_new;
+    const bool restarts = waits ? !reason.empty() : has_news && !situation.unit.empty();
+    // Before the file, which must not get a value that the server refuses.
+    std::ranges::copy(variables_to_set(config, situation), std::back_inserter(steps));
+    if (situation.settings != settings) {
+        steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
+        if (!restarts && would_keep_log_for_ever(situation.series, place)) {
+            steps.emplace_back(LetLogExpire{});
+        }
+    }
+    if (!option_file.empty()) {
+        // Appended, so that the file keeps its mode and label. Not the whole folder: other files
+        // may lie there unread.
+        steps.emplace_back(MachineStep{
+            cat("include ", situation.settings_path, " at the end of ", option_file),
+            {"tee", "--append", option_file},
+            cat("\n!include ", situation.settings_path, "\n")});
+    }
+    if (restarts) {
+        steps.emplace_back(
+            RestartServer{situation.unit, reason, waits ? role_statements(situation.survey) : ""});
+    } else if (waits) {
+        add_changes_of_running_server(situation, place, steps);
+    }
+    if (!restarts && situation.lacks_clone) {
+        steps.emplace_back(LoadClone{model::load_clone_statements(situation.series)});
+    }
+    return {};
+}
+
 struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
-        return cat("make the accounts ", join(step.users, " and "), ", without binary logging");
+        return cat(
+            step.users.size() == 1 ? "make the account " : "make the accounts ",
+            join(step.users, " and "),
+            ", without binary logging");
     }
 
     std::string operator()(const DropAccounts& step) const
@@ -295,6 +453,11 @@ struct Description {
     }
 
     std::string operator()(const ChangeRunningServer& step) const { return step.what; }
+
+    std::string operator()(const SetVariable& step) const
+    {
+        return cat("set ", step.name, " = ", step.value, ", if that needs no restart");
+    }
 
     std::string operator()(const LoadClone&) const
     {
@@ -365,6 +528,17 @@ struct Description {
 
 } // namespace
 
+std::string passwords_path(const model::MmmConfig& config)
+{
+    return config.top.given("credentials") ? config.top.text("credentials")
+                                           : "/etc/mmm-ha/credentials.cnf";
+}
+
+model::MmmAccount monitoring_account(const model::MmmConfig& config)
+{
+    return {"mmm_monitoring", config.top.text("monitoring_password")};
+}
+
 std::string describe(const HostStep& step)
 {
     return std::visit(Description{}, step);
@@ -409,7 +583,8 @@ std::string foreseen_settings(
     situation.is_in_use = server.is_in_use();
     auto place = place_of(config, situation);
     place.skips_name_resolve = parse_boolean(config.top.text("skip_name_resolve")).value_or(true);
-    return settings_text(situation.series, place);
+    return with_site_settings(
+        settings_text(situation.series, place), {.described = described_lines(config, name)});
 }
 
 std::string warning_of_endless_log(const HostSituation& situation)
@@ -430,80 +605,10 @@ std::string warning_of_endless_log(const HostSituation& situation)
 Result<std::vector<HostStep>>
 plan_host(const model::MmmConfig& config, const HostSituation& situation)
 {
-    const auto accounts = accounts_of(config);
-    RETURN_IF_ERROR(accounts);
     std::vector<HostStep> steps;
-    const auto passwords = credentials_text({accounts->agent, accounts->replication});
-    auto for_accounts = step_for_accounts(config, *accounts, situation);
-    RETURN_IF_ERROR(for_accounts);
-    if (*for_accounts) {
-        steps.push_back(std::move(**for_accounts));
-    }
-    if (situation.credentials != passwords) {
-        // At once: the agent is locked out until the file has the account's password.
-        steps.emplace_back(WritePasswords{passwords_path, passwords});
-        // A link with an account of the site's own has a password of its own.
-        if (situation.replicates && situation.survey.link_user == accounts->replication.user) {
-            steps.emplace_back(TellReplica{
-                cat("SET autocommit = 1;\nSET sql_mode = '';\n",
-                    password_of_replica(situation.series, accounts->replication.password))});
-        }
-    }
-    const auto& present = situation.server.accounts;
-    RETURN_IF_ERROR(check_users_of_dropped_accounts(config, situation.account_use, present));
-    if (auto dropped = accounts_to_drop(config, situation.account_use, present); !dropped.empty()) {
-        auto statements = model::on_this_server_only(
-            situation.series, cat("DROP USER ", join(dropped, ", "), ";\n"));
-        steps.emplace_back(DropAccounts{std::move(dropped), std::move(statements)});
-    }
-    // Before the settings that name them: a server does not start without its certificate.
-    steps.insert(
-        steps.end(), situation.certificates.steps.begin(), situation.certificates.steps.end());
-    if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
-        steps.emplace_back(EndExpiry{
-            expiring,
-            model::on_this_server_only(
-                situation.series,
-                cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
-    }
-    const auto skips_names = skips_name_resolve(config, situation);
-    RETURN_IF_ERROR(skips_names);
-    const auto logs = log_names(
-        situation.logs, situation.replicates || situation.unit.empty() || situation.is_in_use);
-    auto place = place_of(config, situation);
-    place.skips_name_resolve = *skips_names;
+    RETURN_IF_ERROR(add_account_steps(config, situation, steps));
+    RETURN_IF_ERROR(add_setting_steps(config, situation, steps));
     const bool waits = situation.waits_for_apply();
-    RETURN_IF_ERROR(waits ? check_gtid_mode(situation.survey, place) : Result<>());
-    auto settings = settings_text(situation.series, place, logs);
-    settings = waits ? interim_settings(settings, situation.settings) : settings;
-    const auto& option_file = situation.option_file_without_settings;
-    const auto reason = waits ? reason_to_restart(situation.survey, place) : "";
-    const bool has_news =
-        situation.settings != settings || !option_file.empty() || situation.certificates.is_new;
-    const bool restarts = waits ? !reason.empty() : has_news && !situation.unit.empty();
-    if (situation.settings != settings) {
-        steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
-        if (!restarts && would_keep_log_for_ever(situation.series, place)) {
-            steps.emplace_back(LetLogExpire{});
-        }
-    }
-    if (!option_file.empty()) {
-        // Appended, so that the file keeps its mode and label. Not the whole folder: other files
-        // may lie there unread.
-        steps.emplace_back(MachineStep{
-            cat("include ", situation.settings_path, " at the end of ", option_file),
-            {"tee", "--append", option_file},
-            cat("\n!include ", situation.settings_path, "\n")});
-    }
-    if (restarts) {
-        steps.emplace_back(
-            RestartServer{situation.unit, reason, waits ? role_statements(situation.survey) : ""});
-    } else if (waits) {
-        add_changes_of_running_server(situation, place, steps);
-    }
-    if (!restarts && situation.lacks_clone) {
-        steps.emplace_back(LoadClone{model::load_clone_statements(situation.series)});
-    }
     if (!situation.enabled_units.empty() && !waits) {
         steps.emplace_back(DisableUnits{situation.enabled_units});
     }

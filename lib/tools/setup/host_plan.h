@@ -23,7 +23,11 @@
 namespace mmm::config_tool {
 
 /// Where the agent reads its passwords.
-constexpr const char* passwords_path = "/etc/mmm-ha/credentials.cnf";
+std::string passwords_path(const model::MmmConfig& config);
+
+/// Where the monitoring programs read theirs.
+constexpr const char* monitor_path = "/etc/mmm-ha/monitor.cnf";
+model::MmmAccount monitoring_account(const model::MmmConfig& config);
 
 /// What is there already.
 struct HostSituation {
@@ -77,6 +81,11 @@ struct HostSituation {
     std::vector<std::string> taken_users = {};
     AccountUse account_use = {};
     CertificatePlan certificates = {};
+    /// The options on the command line of a server that its unit has started, as lines of a file.
+    std::vector<std::string> unit_options = {};
+    std::string monitor_file = {};
+    /// The users of the running cluster, whose passwords stay until "apply" has changed the users.
+    std::vector<std::string> running_users = {};
 
     /// The server keeps its role and its unit until "mmm_config apply".
     [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
@@ -106,6 +115,12 @@ struct GrantPrivileges {
 struct ChangeRunningServer {
     std::string what;
     std::vector<std::string> statements; ///< each is repeated for a while if it fails
+};
+
+/// For a setting of cluster.conf. One that a running server cannot change waits for its restart.
+struct SetVariable {
+    std::string name;
+    std::string value; ///< in SQL
 };
 
 struct LoadClone {
@@ -162,6 +177,7 @@ using HostStep = std::variant<
     EndExpiry,
     GrantPrivileges,
     ChangeRunningServer,
+    SetVariable,
     LoadClone,
     LetLogExpire,
     WriteSettings,

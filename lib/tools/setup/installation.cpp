@@ -113,4 +113,16 @@ std::vector<std::string> warnings_of_upgrades(ThisHost& host, const model::Serve
             "mmm_control restart --pause"};
 }
 
+Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& unit)
+{
+    const bool was_masked = is_masked(host, unit);
+    auto done = was_masked ? host.run({"systemctl", "unmask", unit}) : std::string();
+    done = done ? host.run({"systemctl", verb, unit}) : std::move(done);
+    if (done && was_masked) {
+        done = host.run({"systemctl", "mask", unit});
+    }
+    RETURN_IF_ERROR(done);
+    return {};
+}
+
 } // namespace mmm::config_tool

@@ -30,6 +30,9 @@ std::string local_unit_file(const std::string& unit);
 
 bool is_masked(ThisHost& host, const std::string& unit);
 
+/// `verb` is "start" or "restart". A masked unit is masked again afterwards.
+Result<> start_unit(ThisHost& host, const std::string& verb, const std::string& unit);
+
 /// The units that start a database server by themselves.
 std::vector<std::string> enabled_server_units(ThisHost& host);
 

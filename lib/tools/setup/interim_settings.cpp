@@ -72,11 +72,12 @@ model::ServerVariables with_settings(model::ServerVariables variables, std::stri
 {
     for (const auto& line : split(final_settings(settings), "\n")) {
         const auto option = option_in(line);
-        const auto words = split(line, " =");
-        const bool is_switch = words.size() < 2 || option == "log_bin";
+        const auto sign = line.find('=');
+        const bool is_switch = sign == std::string::npos || option == "log_bin";
         for (const auto& name : {option, model::modern_name(option)}) {
             if (variables.contains(name) && !is_of_role(option)) {
-                variables[name] = is_switch ? "ON" : words[1];
+                variables[name] =
+                    is_switch ? "ON" : trim(std::string_view(line).substr(sign + 1), " \"");
             }
         }
     }

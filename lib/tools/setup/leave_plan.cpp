@@ -8,6 +8,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/model/term/writer_record.h"
 #include "lib/model/writer/host_facts.h"
+#include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
 
@@ -187,8 +188,8 @@ std::string plain_settings(std::string_view settings, bool is_writer, bool runs_
         "[mysqld]", "read_only", "skip_slave_start", "skip_replica_start"};
     for (const auto& line : split(settings, "\n")) {
         const auto name = line.substr(0, line.find_first_of(" ="));
-        if (!line.starts_with('#') && !contains(replaced, name) &&
-            !(is_writer && name == "super_read_only")) {
+        if ((!line.starts_with('#') || is_heading_of_site_settings(line)) &&
+            !contains(replaced, name) && !(is_writer && name == "super_read_only")) {
             text += cat(line, "\n");
         }
     }

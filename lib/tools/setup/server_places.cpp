@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "mmm-compat/mmm_config/server_places.h"
+#include "lib/tools/setup/server_places.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/server_options.h"
+#include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/running_server.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -75,8 +77,17 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         return {};
     }
     const bool is_debian = option_file == usual_option_file;
-    const auto options = model::list_options(
+    auto options = model::list_options(
         host.run({program, cat("--defaults-file=", option_file), "--print-defaults"}).value_or(""));
+    // The running server knows best: its unit may name places, too.
+    const auto installation = find_installation(host);
+    const auto running =
+        installation ? ask_running_server(host, installation->client) : installation.error();
+    for (const auto& [name, value] : running.value_or({}).variables) {
+        if (name == "datadir" || name == "socket" || (name == "port" && value != "0")) {
+            options.push_back({name, value, name});
+        }
+    }
     std::string lines;
     const auto add =
         [&](std::string_view directive, const std::string& place, std::string_view usual) {
@@ -97,6 +108,7 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         place_in(options, "socket", is_debian ? usual_socket : socket_of_rpms),
         usual_socket);
     add("mysql_pidfile", place_in(options, "pid_file", usual_pid_file), usual_pid_file);
+    add("mysql_port", model::last_value(options, "port").value_or("3306"), "3306");
     return lines;
 }
 
@@ -118,12 +130,22 @@ Result<std::string> read_defaults(ThisHost& host, const model::MmmValues& descri
          "--print-defaults"});
 }
 
-Result<> check_places(
-    ThisHost& host,
-    const model::MmmValues& described,
-    const std::string& socket,
-    const std::string& datadir)
+Result<>
+check_places(ThisHost& host, const model::MmmValues& described, model::ServerOptions variables)
 {
+    const auto& socket = variables["socket"];
+    const auto& datadir = variables["datadir"];
+    if (const auto& port = variables["port"];
+        !port.empty() && port != "0" && port != described.text("mysql_port")) {
+        return Error{
+            Errc::bad_on_this_host,
+            cat("the server listens on port ",
+                port,
+                ", and the cluster would use ",
+                described.text("mysql_port"),
+                "; give all servers one port, and write it as mysql_port into <host default> of "
+                "cluster.conf")};
+    }
     for (const auto& [directive, found, usual] :
          {std::tuple{"mysql_socket", plain_path(socket), usual_socket},
           std::tuple{"mysql_datadir", plain_path(datadir), usual_datadir}}) {

@@ -3,6 +3,7 @@
 // Where the distribution or the site has put the database server's files on this host.
 #pragma once
 
+#include "lib/model/server/server_options.h"
 #include "lib/tools/model/mmm_files/mmm_config.h"
 #include "lib/tools/setup/this_host.h"
 
@@ -24,13 +25,10 @@ std::string program_of(const model::MmmValues& described);
 /// What the server's program prints of its option files (--print-defaults).
 Result<std::string> read_defaults(ThisHost& host, const model::MmmValues& described);
 
-/// The running server has its socket and its data where the description says. Errors: with the line
-/// that the description needs.
-Result<> check_places(
-    ThisHost& host,
-    const model::MmmValues& described,
-    const std::string& socket,
-    const std::string& datadir);
+/// The running server has its port, its socket and its data where the description says. Errors:
+/// with the line that the description needs.
+Result<>
+check_places(ThisHost& host, const model::MmmValues& described, model::ServerOptions variables);
 
 /// Whether an option file includes the file `path`, or the folder of that file. Pure.
 bool includes_settings(std::string_view option_file, const std::string& path);

@@ -34,21 +34,6 @@ db::Rows::Row cells_of(std::string_view line)
     return cells;
 }
 
-db::Rows rows_in(const std::vector<std::string>& lines)
-{
-    std::vector<std::string> columns;
-    std::vector<db::Rows::Row> rows;
-    for (const auto& line : lines) {
-        if (columns.empty()) {
-            columns = split(line, "\t");
-        } else {
-            rows.push_back(cells_of(line));
-            rows.back().resize(columns.size());
-        }
-    }
-    return {std::move(columns), std::move(rows)};
-}
-
 std::string globals(std::string_view names)
 {
     std::string list = "SELECT VERSION() AS version";
@@ -143,6 +128,21 @@ answer_text(std::string_view name, std::string_view column, const std::vector<st
         text += '\n';
     }
     return text;
+}
+
+db::Rows rows_in(const std::vector<std::string>& lines)
+{
+    std::vector<std::string> columns;
+    std::vector<db::Rows::Row> rows;
+    for (const auto& line : lines) {
+        if (columns.empty()) {
+            columns = split(line, "\t");
+        } else {
+            rows.push_back(cells_of(line));
+            rows.back().resize(columns.size());
+        }
+    }
+    return {std::move(columns), std::move(rows)};
 }
 
 SurveyAnswers answers_in(std::string_view output)

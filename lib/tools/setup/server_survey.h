@@ -55,6 +55,9 @@ std::string survey_script(const model::ServerVersion& version);
 std::string
 answer_text(std::string_view name, std::string_view column, const std::vector<std::string>& values);
 
+/// Of what a client with --batch has printed for one statement.
+db::Rows rows_in(const std::vector<std::string>& lines);
+
 SurveyAnswers answers_in(std::string_view output);
 
 /// The values of an answer with one column.

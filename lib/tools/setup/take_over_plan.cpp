@@ -91,7 +91,7 @@ public:
             }
         }
         check_data_directories();
-        check_settings();
+        check_settings(*primary);
         check_second_copy();
         tell_of_outsiders();
         return std::move(plan_);
@@ -236,6 +236,9 @@ private:
         if (!is_used(host)) {
             plan_.empty_hosts.push_back(host.name);
             tell(host.name, " has no tables, and gets a copy of the data and the accounts");
+            if (const auto names = inherited_by(host, primary); !names.empty()) {
+                tell("  it also gets ", primary.name, "'s ", join(names, ", "));
+            }
             check_plugins_for_copy(host, primary);
             return;
         }
@@ -262,6 +265,15 @@ private:
         }
         check_own_transactions(host, primary);
         check_preparation(host, true);
+    }
+
+    /// The settings that an empty host takes over with its copy (site_settings.h).
+    static std::vector<std::string>
+    inherited_by(const SurveyedHost& host, const SurveyedHost& primary)
+    {
+        auto names = model::differing_variables(host.server->variables, primary.server->variables);
+        std::erase_if(names, model::is_clusters_option);
+        return names;
     }
 
     void check_link(const SurveyedHost& host)
@@ -428,16 +440,20 @@ private:
     [[nodiscard]] bool is_lossless() const { return config_.top.text("durability") == "lossless"; }
 
     /// The preflight, on the servers as they will be. Their links and their data were judged above.
-    void check_settings()
+    void check_settings(const SurveyedHost& primary)
     {
         std::vector<model::PreflightHost> all;
         for (const auto& host : hosts_) {
             if (!host.server || (host.is_in_standby && is_used(host))) {
                 continue;
             }
+            auto variables = host.server->variables;
+            for (const auto& name :
+                 is_used(host) ? std::vector<std::string>() : inherited_by(host, primary)) {
+                variables[name] = primary.server->variable(name);
+            }
             model::ServerSettings settings{
-                with_settings(
-                    host.server->variables, foreseen_settings(config_, host.name, *host.server)),
+                with_settings(variables, foreseen_settings(config_, host.name, *host.server)),
                 {"ALL PRIVILEGES"}};
             settings.variables["clone_buffer_size"] = "default"; // "host" loads that plugin
             auto facts = host.server->facts;

@@ -15,6 +15,7 @@
 #include "ocf-agent/mond/checks/damage_watch.h"
 #include "ocf-agent/mond/checks/failover_logins.h"
 #include "ocf-agent/mond/checks/option_watch.h"
+#include "ocf-agent/mond/checks/published_facts.h"
 #include "ocf-agent/mond/checks/reach_watch.h"
 #include "ocf-agent/mond/checks/session_watch.h"
 #include "ocf-agent/mond/checks/stale_failures.h"
@@ -202,6 +203,7 @@ void run_slow_checks(const ocf::Call& call, mysql::Settings settings)
     RoleLinks links(settings);
     ClientTries tries(settings, links);
     OwnAccounts accounts(settings);
+    SettingsReport variables(settings);
     const auto share_history = [&, told = std::int64_t{0}](const ocf::Call& now) mutable {
         const auto written = version_of(config::HistoryFile(settings.resource).path())
                                  .value_or(FileVersion())
@@ -229,6 +231,8 @@ void run_slow_checks(const ocf::Call& call, mysql::Settings settings)
         {{"engines", "the tables' engines", any, 15min, 60s}, bind_front(check_engines, settings)},
         {{"lease", "the lease against Corosync's token", master, 15min, 5s}, bind_front(check_lease, settings)},
         {{"nftables", "whether clients can be held back", master, 15min, 5s}, bind_front(check_nftables, settings)},
+        {{"drift", {}, any, 20s, 10s}, bind_front(&SettingsReport::run, &variables)},
+        {{"backups", {}, any, 20s, 10s}, report_backups},
         {{"history", {}, any, 30s, 30s}, without_doubts(share_history)},
         {{"archive", {}, any, 15min, 60s},
          without_doubts([&](const ocf::Call&) { mysql::expire_copies(settings.resource); })}});

@@ -28,49 +28,12 @@ constexpr std::chrono::seconds option_reading_limit{5};
 constexpr std::string_view started_option_prefix = "option.";
 constexpr std::string_view started_variable_prefix = "variable.";
 
-/// In milliseconds since the epoch. Not the time of the content, which `cp -p` keeps.
-std::int64_t last_change_of(const std::string& path)
-{
-    struct stat status {};
-
-    return ::stat(path.c_str(), &status) != 0
-               ? 0
-               : std::int64_t{status.st_ctim.tv_sec} * 1000 + status.st_ctim.tv_nsec / 1000000;
-}
-
-std::int64_t last_change_of_options(const std::string& config)
-{
-    constexpr std::size_t most_files = 200; // they may include each other
-    std::vector<std::string> files{config};
-    std::int64_t last = 0;
-    for (std::size_t i = 0; i < std::min(files.size(), most_files); ++i) {
-        last = std::max(last, last_change_of(files[i]));
-        const auto included = model::includes_in(read_guarded(files[i]));
-        files.insert(files.end(), included.files.begin(), included.files.end());
-        for (const auto& directory : included.directories) {
-            last = std::max(last, last_change_of(directory));
-            std::error_code failed;
-            for (std::filesystem::directory_iterator each(directory, failed), end;
-                 !failed && each != end;
-                 each.increment(failed)) {
-                if (each->path().extension() == ".cnf") {
-                    files.push_back(each->path());
-                }
-            }
-        }
-    }
-    return last;
-}
-
 /// None when the server does not tell: every changed setting waits then.
 model::ServerOptions variables_of_server(const mysql::Settings& settings)
 {
     auto connection = mysql::log_in(settings, "", Deadline::after(option_reading_limit));
-    const auto rows = connection ? connection->query("SHOW GLOBAL VARIABLES") : connection.error();
-    model::ServerOptions variables;
-    for (std::size_t row = 0; rows && row < rows->size(); ++row) {
-        variables[rows->text(row, "Variable_name")] = rows->text(row, "Value");
-    }
+    auto variables =
+        (connection ? mysql::read_global_variables(*connection) : connection.error()).value_or({});
     // These options have other names than their variables.
     for (const auto& [option, variable] :
          {std::pair{"transaction_isolation", "tx_isolation"},
@@ -119,6 +82,39 @@ model::WaitingSettings compare_options(
 }
 
 } // namespace
+
+std::int64_t last_change_of(const std::string& path)
+{
+    struct stat status {};
+
+    return ::stat(path.c_str(), &status) != 0
+               ? 0
+               : std::int64_t{status.st_ctim.tv_sec} * 1000 + status.st_ctim.tv_nsec / 1000000;
+}
+
+std::int64_t last_change_of_options(const std::string& config)
+{
+    constexpr std::size_t most_files = 200; // they may include each other
+    std::vector<std::string> files{config};
+    std::int64_t last = 0;
+    for (std::size_t i = 0; i < std::min(files.size(), most_files); ++i) {
+        last = std::max(last, last_change_of(files[i]));
+        const auto included = model::includes_in(read_guarded(files[i]));
+        files.insert(files.end(), included.files.begin(), included.files.end());
+        for (const auto& directory : included.directories) {
+            last = std::max(last, last_change_of(directory));
+            std::error_code failed;
+            for (std::filesystem::directory_iterator each(directory, failed), end;
+                 !failed && each != end;
+                 each.increment(failed)) {
+                if (each->path().extension() == ".cnf") {
+                    files.push_back(each->path());
+                }
+            }
+        }
+    }
+    return last;
+}
 
 Result<model::Checked> check_option_files(const mysql::Settings& settings, const ocf::Call& call)
 {

@@ -9,6 +9,12 @@
 
 namespace mmm::mond {
 
+/// In milliseconds since the epoch. Not the time of the content, which `cp -p` keeps.
+std::int64_t last_change_of(const std::string& path);
+
+/// The same of an option file and all that it includes.
+std::int64_t last_change_of_options(const std::string& config);
+
 /// Looks at the files' timestamps. Reads the options only after a server start, after a change, and
 /// while a setting is pending.
 Result<model::Checked> check_option_files(const mysql::Settings& settings, const ocf::Call& call);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What "mmm_config host" makes of the servers that distributions install.
 #include "lib/base/text.h"
-#include "lib/tools/model/control/restart_changes.h"
+#include "lib/model/server/restart_changes.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
 #include "tests/unit/mmm_config/a_description.h"

@@ -43,7 +43,7 @@ protected:
             {"/etc/default/sbd", "SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\n"},
             {"/etc/mysql/mmm-ha/ca.pem", ""},
             {"/var/lib/mmm-ha/account-addresses", "192.168.0.65\n"},
-            {passwords_path, "[mmm_agent]\npassword=a\n[mmm_replication]\npassword=r\n"}};
+            {passwords_path({}), "[mmm_agent]\npassword=a\n[mmm_replication]\npassword=r\n"}};
         host.answers = {
             {"totem.",
              std::string("runtime.config.totem.token (u32) = 750\nruntime.config.totem.consensus "
@@ -125,6 +125,7 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
         {"sync_relay_log", {"on", "mmm_config host"}},
         {"skip_name_resolve", {"off", "mmm_config host"}},
         {"tls_secret", {"another-secret-of-20-letters", "mmm_config host"}},
+        {"monitoring_password", {"other", "mmm_config host"}},
         {"account_addresses", {"192.168.1.65", "mmm_config host"}},
         {"cluster_name", {"other", "cluster_name mmm"}},
         {"quorum_device", {"arbiter=192.168.0.60", "then mmm_config cluster"}},

@@ -103,6 +103,15 @@ public:
                                       : Error{Errc::unreachable, "no route"};
     }
 
+    Result<model::TransferLook> look_at_copy(
+        const model::ClusterDescription& /*description*/,
+        const std::string& /*name*/,
+        const model::ServerFacts& /*facts*/,
+        const AskAsRoot& /*ask*/) override
+    {
+        return Error{Errc::unsupported, "no files"};
+    }
+
     Result<Comparison>
     compare_data(const model::ClusterDescription&, const std::vector<std::string>& hosts) override
     {

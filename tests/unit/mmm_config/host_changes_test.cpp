@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/cluster/removed_nodes.h"
 #include "mmm-compat/mmm_config/host_changes.h"
+#include "mmm-compat/mmm_config/parameter_change.h"
 #include "tests/unit/mmm_config/a_description.h"
 #include "tests/unit/model/cluster/a_cluster.h"
 
@@ -65,8 +67,6 @@ TEST_F(AChangedDescription, AddsAHostThatRunsNothingBeforeItHasData)
             HasSubstr("cibadmin --delete")));
     EXPECT_THAT(commands(plan().after), Contains("mmm_clone --database mysql slave2"));
     EXPECT_THAT(plan(false).obstacles, ElementsAre(HasSubstr("no fencing device names slave2")));
-    running.not_reloading = {"M1"};
-    EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("first: mmm_control restart --all")));
 }
 
 TEST_F(AChangedDescription, LeavesMembersThatPcsKnowsTheirOwnPassword)
@@ -78,13 +78,21 @@ TEST_F(AChangedDescription, LeavesMembersThatPcsKnowsTheirOwnPassword)
         commands(plan().before).front(), "pcs host auth -u hacluster slave2 addr=192.168.0.68");
 }
 
-TEST_F(AChangedDescription, ChangesNoAddressThatWouldRestartAllServers)
+TEST_F(AChangedDescription, TakesInANewMachineOnlyWhileThereIsAWriter)
 {
-    running.not_reloading = {"M1"};
-    running.changing = running.configuration.resources;
+    now.database_stopped("slave1");
+    now.node("slave1").online = false;
+    EXPECT_TRUE(plan().empty());
+    running.new_machines = {"slave1"};
     EXPECT_THAT(plan().obstacles, IsEmpty());
-    model::set_pair(running.changing.front().parameters, "host_map", "M1:192.168.1.65");
-    EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("first: mmm_control restart --all")));
+    EXPECT_THAT(
+        commands(plan().before),
+        testing::IsSupersetOf(
+            {HasSubstr("pcs cluster node remove slave1"),
+             HasSubstr("pcs cluster node add slave1")}));
+    EXPECT_THAT(commands(plan().after), Contains("mmm_clone --database mysql slave1"));
+    now.database_stopped("M1");
+    EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("only while there is a writer")));
 }
 
 TEST_F(AChangedDescription, FillsAHostThatWaitsForDataUnlessItIsTheWriter)
@@ -100,11 +108,11 @@ TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)
 {
     hosts.slaves.clear();
     EXPECT_THAT(plan().obstacles, IsEmpty());
-    EXPECT_EQ(commands(plan().before).back(), "pcs cluster node remove slave1");
+    EXPECT_THAT(commands(plan().before), Contains("pcs cluster node remove slave1"));
     EXPECT_THAT(plan().lines.back(), HasSubstr("add a third vote"));
     now.node("slave1").online = false;
-    EXPECT_EQ(
-        commands(plan().before).back(), "pcs cluster node remove slave1 --skip-offline --force");
+    EXPECT_THAT(
+        commands(plan().before), Contains("pcs cluster node remove slave1 --skip-offline --force"));
     now.node("slave1").unclean = true;
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("not fenced yet")));
     now.node("slave1").unclean = false;
@@ -116,13 +124,37 @@ TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)
     EXPECT_THAT(plan().next, Not(IsEmpty()));
 }
 
-TEST(TheHistoryOfActions, TellsWhoWouldBeRestarted)
+TEST_F(AChangedDescription, RestartsHostByHostForAParameterThatCannotBeReloaded)
 {
+    const auto steps = [&](const std::string& name) {
+        model::ClusterDifference difference;
+        difference.resources = {running.configuration.resources.front()};
+        model::set_pair(difference.resources.front().parameters, name, "/new");
+        HostChange change;
+        plan_parameter_change({"", running.configuration, difference, now.view.status}, change);
+        auto lines = commands(change.before);
+        std::erase_if(lines, [](const auto& line) { return line.find("--pause") == line.npos; });
+        return lines;
+    };
+    EXPECT_THAT(steps("tls_ca"), IsEmpty());
     EXPECT_THAT(
-        hosts_not_reloading(
-            R"(<lrm_rsc_op id="mysql_last_0" on_node="M1" op-force-restart=" host_map  masters "/>)"
-            R"(<lrm_rsc_op id="mysql_last_0" on_node="M2" op-force-restart=" config "/>)"),
-        ElementsAre("M1"));
+        steps("socket"), ElementsAre(HasSubstr("slave1"), HasSubstr("M2"), HasSubstr("M1")));
+}
+
+TEST(ARemovedNode, IsForgottenOnlyIfCorosyncNamesAllOthers)
+{
+    const auto left = [](std::string_view corosync) {
+        std::vector<model::ClusterNode> nodes(3);
+        nodes[0].name = "M1";
+        nodes[0].online = true;
+        nodes[1].name = "M2";
+        nodes[2].name = "slave2";
+        cluster::forget_removed_nodes(nodes, corosync, [](auto& node) { return node.online; });
+        return nodes.size();
+    };
+    EXPECT_EQ(left("node {\n name: m1\n}\nnode {\n name:M2\n}\n"), 2U);
+    EXPECT_EQ(left("node {\n ring0_addr: 10.0.0.1\n}\nnode {\n name: M2\n}\n"), 3U);
+    EXPECT_EQ(left(""), 3U);
 }
 
 } // namespace

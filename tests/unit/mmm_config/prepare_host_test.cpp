@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/server_places.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
-#include "mmm-compat/mmm_config/server_places.h"
 #include "tests/unit/mmm_config/a_description.h"
 #include "tests/unit/mmm_config/a_survey.h"
 #include "tests/unit/mmm_config/fake_host.h"
@@ -129,7 +129,7 @@ TEST_F(Preparing, TellsEachFaultOfThePreflight)
 
 TEST_F(Preparing, TakesAChangeOfPasswordsBackThatFailsHalfWay)
 {
-    host.files[passwords_path] =
+    host.files[passwords_path({})] =
         "[mmm_agent]\npassword = old-a\n[mmm_replication]\npassword = old-r\n";
     const auto files = host.files;
     host.answers.insert(

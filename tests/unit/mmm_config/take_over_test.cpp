@@ -347,7 +347,8 @@ TEST(ThePlan, FailsWithoutTheReportOfEachHost)
     FakeHost host;
     host.answers = {{"ssh ", Error{Errc::tool_failed, "Permission denied"}}};
 
-    const auto outcome = show_plan(wanted_three(), {}, host);
+    FakePreflight preflight;
+    const auto outcome = show_plan(wanted_three(), {}, host, preflight);
 
     EXPECT_EQ(outcome.exit_status, exit_failed);
     EXPECT_THAT(outcome.messages, Contains(StartsWith("M2 was not seen: Permission denied; ")));

@@ -151,6 +151,7 @@ std::vector<Backup> backups_before(std::vector<Backup> backups, const RestoreEnd
 {
     std::erase_if(backups, [&](const Backup& backup) {
         return (end.time && backup.taken_at >= *end.time) ||
+               (end.before && backup.position.transactions.covers(*end.before)) ||
                (end.transactions &&
                 !end.transactions->covers(backup.position.transactions.of_writers()));
     });

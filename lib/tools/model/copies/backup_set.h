@@ -79,6 +79,10 @@ Result<std::vector<Backup>> chain_of(const std::vector<Backup>& backups, std::st
 struct RestoreEnd {
     std::optional<std::int64_t> time = std::nullopt;
     std::optional<Transactions> transactions = std::nullopt;
+    /// Or right before this one transaction.
+    std::optional<Transactions> before = std::nullopt;
+
+    [[nodiscard]] bool is_given() const { return time || transactions || before; }
 };
 
 /// Those that have nothing from beyond that end, so that logs can go on from them to there.

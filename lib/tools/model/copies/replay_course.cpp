@@ -75,6 +75,10 @@ Result<bool> ReplayCourse::takes(const LoggedTransaction& transaction)
     if (logs_ == Logs::loose && transaction.numbers) {
         RETURN_IF_ERROR(check_number(*transaction.numbers));
     }
+    if (end_.before && transaction.gtid.to_text() == end_.before->to_text()) {
+        has_arrived_ = true;
+        return false;
+    }
     passed_ = passed_.merged_with(transaction.gtid);
     if (!is_wanted(transaction)) {
         return false;
@@ -125,6 +129,14 @@ Result<> ReplayCourse::check_end() const
             Errc::refused,
             cat("the binary logs do not have the requested GTID set ",
                 end_.transactions->to_text(),
+                "; they end at ",
+                position().to_text())};
+    }
+    if (end_.before && !has_arrived_) {
+        return Error{
+            Errc::refused,
+            cat("the binary logs do not have the transaction ",
+                end_.before->to_text(),
                 "; they end at ",
                 position().to_text())};
     }

@@ -230,11 +230,11 @@ Result<RestorePlan> plan_restore(
     const TimeText& time_text)
 {
     auto alone = plan_restore_with_logs(backups, wish);
-    const auto& [time, transactions] = wish.end;
+    const auto& [time, transactions, before] = wish.end;
     RETURN_IF_ERROR(alone);
-    const bool is_enough = transactions
-                               ? alone->chain.back().position.transactions.covers(*transactions)
-                               : !time && (!wish.backup.empty() || archive.pieces.empty());
+    const bool is_enough =
+        transactions ? alone->chain.back().position.transactions.covers(*transactions)
+                     : !time && !before && (!wish.backup.empty() || archive.pieces.empty());
     if (is_enough && (!transactions || archive.pieces.empty())) {
         return alone;
     }
@@ -245,8 +245,8 @@ Result<RestorePlan> plan_restore(
             "directory that has them with --logs"};
     }
     const RestorePlanner planner(backups, archive, wish, time_text);
-    if (transactions) {
-        auto plan = planner.to_transactions(*transactions);
+    if (transactions || before) {
+        auto plan = planner.to_transactions(before ? *before : *transactions);
         return plan || !is_enough ? plan : alone;
     }
     return time ? planner.to_time(*time) : planner.to_the_end();

@@ -190,7 +190,7 @@ void check_events(Review& at, const Host& host)
     }
 }
 
-/// An old or missing record is no finding: another host or another tool may take the backups.
+/// A missing record is no finding: another tool may take the backups.
 void check_backups(Review& at)
 {
     if (at.seen.backups.backed_up_at == 0) {
@@ -198,6 +198,31 @@ void check_backups(Review& at)
             {"backup",
              "mmm_backup has never succeeded on this host",
              "run mmm_backup, and read its error"});
+    }
+}
+
+void check_age_of_backups(Review& at)
+{
+    const auto known = at.seen.cluster_backups();
+    const auto is_late = [&](std::int64_t time, std::int64_t limit) {
+        return time > 0 && limit > 0 && at.seen.taken_at - time > limit;
+    };
+    if (is_late(known.backed_up_at, known.max_backup_age)) {
+        at.add(
+            {"backup",
+             cat("the last good backup is of ", at.local_time(known.backed_up_at)),
+             "run mmm_backup on a replica, and read its error; or raise max_backup_age in "
+             "backup.cnf"});
+    }
+    // Without a writer nothing is written, and nothing archived.
+    if (is_late(known.restorable_until, known.max_archive_age) && !at.roles.writer().empty()) {
+        at.add(
+            {"backup",
+             cat("a restore can reach only up to ", at.local_time(known.restorable_until)),
+             cat("on ",
+                 at.roles.writer(),
+                 ", run mmm_backup --archive-logs, and check that mmm-archive-logs.timer is "
+                 "enabled")});
     }
 }
 
@@ -234,6 +259,11 @@ std::vector<Rule> data_rules()
          check_events,
          "It is unknown whether some [scheduled events](mysql.md#scheduled-events) should run"},
         {"backup_failing", advice, check_backups, "`mmm_backup` has only failed on this node"},
+        {"backup_behind",
+         advice,
+         check_age_of_backups,
+         "The last good backup or the last archived log is older than "
+         "[`backup.cnf`](backup.md#setting-it-up) allows"},
     };
 }
 

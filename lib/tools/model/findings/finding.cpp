@@ -71,6 +71,17 @@ std::string verdict_of(const std::vector<Finding>& findings)
 
 } // namespace
 
+KnownBackups Observation::cluster_backups() const
+{
+    KnownBackups all{backups.backed_up_at.value_or(0), backups.restorable_until.value_or(0)};
+    for (const auto& [host, known] : known_backups) {
+        all.hear_of(known, taken_at);
+        all.max_backup_age = std::max(all.max_backup_age, known.max_backup_age);
+        all.max_archive_age = std::max(all.max_archive_age, known.max_archive_age);
+    }
+    return all;
+}
+
 std::vector<Rule> all_rules()
 {
     auto all = cluster_rules();
@@ -80,6 +91,7 @@ std::vector<Rule> all_rules()
           host_rules(),
           client_rules(),
           data_rules(),
+          drift_rules(),
           writer_rules(),
           address_rules(),
           last_rules()}) {

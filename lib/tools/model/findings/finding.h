@@ -5,6 +5,8 @@
 #pragma once
 
 #include "lib/model/host/disk_usage.h"
+#include "lib/model/host/known_backups.h"
+#include "lib/model/host/reported_settings.h"
 #include "lib/tools/model/control/remark.h"
 #include "lib/tools/model/findings/backup_times.h"
 #include "lib/tools/model/forecast/loss_forecast.h"
@@ -21,7 +23,10 @@ struct Observation : LossSituation {
     std::int64_t taken_at = 0;               ///< seconds since the epoch
     std::string unread;                      ///< why Pacemaker could not be read; empty if it was
     std::optional<LossForecast> writer_loss; ///< if the scheduler was asked
-    BackupTimes backups;
+    BackupTimes backups;                     ///< of this node
+    /// These two by host. Older agents do not tell.
+    std::map<std::string, KnownBackups, std::less<>> known_backups;
+    std::map<std::string, ReportedSettings, std::less<>> settings;
     /// By host, as each has last measured them. Older agents do not tell.
     std::map<std::string, std::vector<DiskSpace>, std::less<>> disks;
     /// Whether Pacemaker is carrying out changes. It is asked only if awaits_pacemaker().
@@ -30,6 +35,8 @@ struct Observation : LossSituation {
     std::string cluster_name;
     std::string cluster_address;
 
+    /// The newest times that any host knows, and the longest limits.
+    [[nodiscard]] KnownBackups cluster_backups() const;
     /// Null if the host's server was not asked.
     [[nodiscard]] const HostFacts* server(std::string_view host) const;
     /// Empty if the host's figures may be old, because its server neither runs nor tries to start.

@@ -28,6 +28,7 @@ std::vector<Rule> client_rules();
 std::vector<Rule> disk_rules();
 std::vector<Rule> host_rules();
 std::vector<Rule> data_rules();
+std::vector<Rule> drift_rules();
 std::vector<Rule> writer_rules();
 std::vector<Rule> address_rules();
 std::vector<Rule> last_rules();

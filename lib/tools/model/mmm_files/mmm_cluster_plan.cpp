@@ -103,6 +103,7 @@ constexpr std::array parameters_if_given{
     "lease",
     "events",
     "bystanders",
+    "credentials",
     "tls_ca",
     "tls_cert",
     "tls_key",

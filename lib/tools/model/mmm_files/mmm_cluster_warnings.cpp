@@ -32,6 +32,8 @@ bool is_given(const MmmConfig& config, const MmmDirective& row)
         return given_in(config.roles, row.name);
     case MmmSection::check:
         return given_in(config.checks, row.name);
+    case MmmSection::server:
+        break;
     case MmmSection::copy_method:
         return given_in(config.copy_methods, row.name);
     }

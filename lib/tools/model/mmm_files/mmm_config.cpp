@@ -45,6 +45,9 @@ MmmValues& section_of(MmmConfig& config, const MmmAssignment& assignment)
     case MmmSection::copy_method:
         list = &config.copy_methods;
         break;
+    case MmmSection::server:
+        list = &config.servers;
+        break;
     }
     const auto found = std::ranges::find(*list, assignment.section_name, &MmmValues::name);
     return found != list->end() ? *found
@@ -126,6 +129,17 @@ void MmmValues::complete_from(const MmmValues& defaults)
 const MmmValues* MmmConfig::host(std::string_view name) const
 {
     return find(hosts, name);
+}
+
+MmmValues MmmConfig::server(const std::string& host) const
+{
+    MmmValues options(MmmSection::server, host);
+    for (const auto name : {std::string_view(host), template_name}) {
+        if (const auto* section = find(servers, name)) {
+            options.complete_from(*section);
+        }
+    }
+    return options;
 }
 
 const MmmValues* MmmConfig::role(std::string_view name) const

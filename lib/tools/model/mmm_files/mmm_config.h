@@ -78,6 +78,11 @@ struct MmmConfig {
     std::vector<MmmValues> roles;
     std::vector<MmmValues> checks; ///< MMM's four, with their defaults where the files are silent
     std::vector<MmmValues> copy_methods;
+    /// Options of the database servers: "default" for all, and others by the name of a host.
+    std::vector<MmmValues> servers;
+
+    /// The options of that host's server.
+    [[nodiscard]] MmmValues server(const std::string& host) const;
 
     [[nodiscard]] const MmmValues* host(std::string_view name) const;
     [[nodiscard]] const MmmValues* role(std::string_view name) const;

@@ -3,6 +3,7 @@
 #include "lib/tools/model/mmm_files/mmm_directives.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 
 #include <algorithm>
 #include <array>
@@ -28,6 +29,7 @@ constexpr std::array kinds{
     MmmSectionKind{Section::check, "check", true},
     MmmSectionKind{Section::socket, "socket", false},
     MmmSectionKind{Section::copy_method, "copy_method", true},
+    MmmSectionKind{Section::server, "server", true},
 };
 
 constexpr std::string_view own_tools =
@@ -180,6 +182,18 @@ constexpr std::array table{
         .type = names,
         .refers_to = Section::host,
         .here = "parameter bystanders of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "credentials",
+        .here = "parameter credentials of ocf:mmm:mysql",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
+        .name = "monitoring_password",
+        .here = "of the account mmm_monitoring, which mmm_config host makes",
         .taken_over = true,
         .is_ours = true},
     MmmDirective{
@@ -782,6 +796,20 @@ const MmmDirective* find_mmm_directive(MmmSection section, std::string_view name
 bool is_description(std::string_view path)
 {
     return path.substr(path.rfind('/') + 1) == "cluster.conf";
+}
+
+bool is_clusters_option(std::string_view name)
+{
+    constexpr std::string_view options =
+        "read_only super_read_only offline_mode event_scheduler enforce_gtid_consistency server_id "
+        "skip_slave_start skip_replica_start log_bin skip_log_bin disable_log_bin "
+        "log_slave_updates "
+        "log_replica_updates binlog_format sync_binlog innodb_flush_log_at_trx_commit relay_log "
+        "auto_increment_increment auto_increment_offset bind_address skip_networking datadir "
+        "socket "
+        "pid_file port user skip_name_resolve sync_relay_log";
+    return contains(split(options), name) || name.starts_with("rpl_semi_sync_") ||
+           name.starts_with("gtid_");
 }
 
 bool is_mmm_secret(std::string_view directive)

@@ -12,7 +12,16 @@
 
 namespace mmm::model {
 
-enum class MmmSection : std::uint8_t { top, monitor, host, role, check, socket, copy_method };
+enum class MmmSection : std::uint8_t {
+    top,
+    monitor,
+    host,
+    role,
+    check,
+    socket,
+    copy_method,
+    server
+};
 
 struct MmmSectionKind {
     MmmSection section = MmmSection::top;
@@ -76,6 +85,9 @@ std::span<const MmmDirective> mmm_directives();
 
 /// The row of a directive, nullptr for none of that name in that section.
 const MmmDirective* find_mmm_directive(MmmSection section, std::string_view name);
+
+/// True for an option of the server that the cluster sets, or that has a directive of its own.
+bool is_clusters_option(std::string_view name);
 
 /// Its value is a password: it stands in no message, and may have any characters.
 bool is_mmm_secret(std::string_view directive);

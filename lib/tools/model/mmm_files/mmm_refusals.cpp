@@ -255,6 +255,12 @@ MmmFindings mmm_refusals(
     validator.check_incremental();
     auto found = std::move(validator).take();
     refuse_unknown_checks(assignments, found.errors);
+    for (const auto& server : config.servers) {
+        if (server.name() != "default" && config.host(server.name()) == nullptr) {
+            found.errors.push_back(
+                cat("<server ", server.name(), "> names no host", server.begin().to_text()));
+        }
+    }
     return found;
 }
 

@@ -131,6 +131,7 @@ std::string status_json(const StatusView& view)
 {
     const auto& seen = view.seen;
     const auto& judged = seen.assessment;
+    const auto restorable = seen.cluster_backups().restorable_until;
     const auto failover = Json::object(
         {{"outcome", to_text(judged.failover)},
          {"to", Json::text_or_null(judged.failover_to)},
@@ -150,6 +151,7 @@ std::string status_json(const StatusView& view)
                          {"votes", seen.votes ? status_votes_json(*seen.votes) : Json()},
                          {"fencing", to_text(view.fencing)},
                          {"backup_age_seconds", view.backup_age_seconds},
+                         {"restorable_until", restorable == 0 ? Json() : Json(restorable)},
                          {"warnings", Json::array(judged.problems(), finding_json)}})
         .compact();
 }

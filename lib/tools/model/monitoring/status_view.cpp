@@ -167,16 +167,20 @@ StatusFact durability_fact(const MmmView& roles)
             : "lossless"};
 }
 
-StatusFact backup_fact(const StatusView& view)
+StatusFact backup_fact(const StatusView& view, LocalTime local_time)
 {
     const auto* label = "Last backup";
     if (view.backup_age_seconds) {
-        return {label, status_age(*view.backup_age_seconds)};
+        const auto until = view.seen.cluster_backups().restorable_until;
+        return {
+            label,
+            cat(status_age(*view.backup_age_seconds),
+                until > 0 ? cat("; a restore can reach ", local_time(until)) : "")};
     }
     if (view.seen.backups.backed_up_at) {
         return {label, "none: mmm_backup has never succeeded on this host", StatusLevel::warning};
     }
-    return {label, "unknown: mmm_backup has taken none on this host", StatusLevel::unknown};
+    return {label, "unknown: mmm_backup has taken none", StatusLevel::unknown};
 }
 
 /// With dates and not ages, because another host's clock may have given the times.
@@ -224,7 +228,7 @@ StatusView make_status_view(const ClusterSnapshot& seen, LocalTime local_time)
     for (const auto& host : seen.hosts) {
         view.rows.push_back(status_row(seen, host));
     }
-    if (const auto taken = seen.backups.backed_up_at.value_or(0); taken > 0) {
+    if (const auto taken = seen.cluster_backups().backed_up_at; taken > 0) {
         view.backup_age_seconds = std::max<std::int64_t>(seen.taken_at - taken, 0);
     }
     const auto [fencing, words] = fencing_in_words(seen.cluster, local_time);
@@ -235,7 +239,7 @@ StatusView make_status_view(const ClusterSnapshot& seen, LocalTime local_time)
          words,
          fencing == StatusFencing::ready ? StatusLevel::ok : StatusLevel::warning},
         durability_fact(seen.roles),
-        backup_fact(view),
+        backup_fact(view, local_time),
         comparison_fact(seen.roles, local_time)};
     return view;
 }

@@ -62,7 +62,7 @@ struct StatusView {
     ClusterSnapshot seen;
     std::vector<StatusRow> rows = {}; ///< sorted by name
     StatusFencing fencing = StatusFencing::unknown;
-    /// Empty when the node that looks has no record of a backup.
+    /// Empty when no host has a record of a backup.
     std::optional<std::int64_t> backup_age_seconds = std::nullopt;
     std::vector<StatusFact> facts = {}; ///< votes, fencing, backup and comparison in words
 };

@@ -41,7 +41,7 @@
 
     - name: Apply cluster.conf, and wait until clients can write
       ansible.builtin.command: >-
-        mmm_config apply --wait --timeout {{ mmm_ha_timeout }} {{ mmm_ha_mode }} {{ mmm_ha_files }}
+        mmm_config apply --this-host --wait --timeout {{ mmm_ha_timeout }} {{ mmm_ha_mode }} {{ mmm_ha_files }}
         {{ '--fencing-later' if ansible_check_mode and mmm_ha_devices is changed else '' }}
       check_mode: false
       register: mmm_ha_apply

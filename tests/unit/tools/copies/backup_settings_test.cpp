@@ -54,6 +54,7 @@ TEST(ATimeOfAnOperator, IsNeverGuessed)
     ::setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
     EXPECT_EQ(*parse_local_time("2026-12-18 05:30:00"), 1797568200);
     EXPECT_EQ(*parse_local_time("2026-12-18T04:30:00Z"), 1797568200);
+    EXPECT_EQ(*parse_local_time("#261218  5:30:00"), 1797568200);
     EXPECT_EQ(*parse_local_time("2026-12-18 06:30:00 +02:00"), 1797568200);
     EXPECT_THAT(parse_local_time("2026-10-25 02:30:00").error().message, HasSubstr("twice"));
     EXPECT_THAT(

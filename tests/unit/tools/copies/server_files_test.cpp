@@ -80,11 +80,13 @@ TEST(DataElsewhere, IsFound)
 {
     const auto files = files_in(
         "--innodb_log_group_home_dir=/fast/redo --loose-innodb-undo-directory=/fast/undo "
-        "--innodb-data-home-dir=/var/lib/mysql/ --relay-log=relay",
+        "--innodb-data-home-dir=/var/lib/mysql/ --relay-log=relay "
+        "--rocksdb-wal-dir=/fast/wal",
         server());
-    EXPECT_THAT(
-        files.data_elsewhere,
-        ElementsAre("innodb_log_group_home_dir=/fast/redo", "innodb_undo_directory=/fast/undo"));
+    ASSERT_EQ(files.homes.size(), 2U);
+    EXPECT_EQ(files.homes[0].directory, "/fast/redo");
+    EXPECT_EQ(files.homes[1].directory, "/fast/undo");
+    EXPECT_THAT(files.data_elsewhere, ElementsAre("rocksdb_wal_dir=/fast/wal"));
     EXPECT_EQ(files.relay_log, "relay");
 }
 

@@ -680,4 +680,53 @@ TEST(ANextStep, StartsNoReplicaWhileTheWriterIsDown)
 
 } // namespace
 
+TEST(SettingsThatDiffer, AreOneWarningUnlessTheyHaveJustChanged)
+{
+    ALossSituation at;
+    auto seen = observe(at, "M2");
+    const ReportedSettings usual{
+        .series = "mariadb-10.11", .variables = {{"sql_mode", "A;B=C"}}, .description = "1"};
+    seen.settings = {
+        {"M1", usual}, {"M2", usual}, {"slave1", ReportedSettings::parse(usual.to_text())}};
+    const auto problems = [&] { return assess(seen, time_as_number).problems(); };
+    EXPECT_TRUE(problems().empty());
+    auto& odd = seen.settings["slave1"];
+    odd.variables["sql_mode"] = "";
+    ASSERT_EQ(problems().size(), 1U);
+    EXPECT_THAT(
+        problems().front().cause, HasSubstr(R"(sql_mode is "" on slave1, "A;B=C" on M1 and M2)"));
+    odd.recent = {"sql_mode"};
+    EXPECT_TRUE(problems().empty());
+    odd = {
+        .series = "mariadb-11.8",
+        .variables = {{"sql_mode", ""}},
+        .recent = {description_path},
+        .description = "2"};
+    EXPECT_TRUE(problems().empty());
+    odd.applied = 1;
+    ASSERT_EQ(problems().size(), 1U);
+    EXPECT_EQ(
+        to_text(problems().front()),
+        "settings: cluster.conf is out of date on M1 and M2. Next: on slave1: mmm_config apply");
+}
+
+TEST(TheBackupsOfAnyHost, AreLateOnlyOnceTheyAreSetUp)
+{
+    ALossSituation at;
+    auto seen = observe(at, "M2");
+    seen.taken_at = 1000000;
+    seen.known_backups["slave1"] = {.backed_up_at = 1000, .restorable_until = 999900};
+    const auto problems = [&] { return assess(seen, time_as_number).problems(); };
+    EXPECT_TRUE(problems().empty());
+    seen.known_backups["M1"] = {
+        .max_backup_age = parse_age_limit("26h"), .max_archive_age = parse_age_limit("5m")};
+    ASSERT_EQ(problems().size(), 1U);
+    EXPECT_THAT(problems().front().cause, HasSubstr("the last good backup"));
+    seen.known_backups["M2"].backed_up_at = 990000;
+    EXPECT_TRUE(problems().empty());
+    seen.taken_at += 300;
+    ASSERT_EQ(problems().size(), 1U);
+    EXPECT_THAT(problems().front().next, HasSubstr("on M1, run mmm_backup --archive-logs"));
+}
+
 } // namespace mmm::model

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The files of /etc/mmm-ha that "mmm_config apply" brings to all hosts.
+#pragma once
+
+#include "lib/tools/model/mmm_files/mmm_config.h"
+#include "lib/tools/setup/this_host.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::config_tool {
+
+constexpr const char* shared_directory = "/etc/mmm-ha";
+
+struct FileDigests {
+    std::map<std::string, std::string> by_name = {}; ///< relative to shared_directory
+    /// Of a record: grows with each "apply" that brings something new.
+    std::int64_t number = 0;
+
+    [[nodiscard]] std::string of(const std::string& name) const;
+    [[nodiscard]] std::string to_text() const;
+    static FileDigests parse(std::string_view text);
+    bool operator==(const FileDigests&) const = default;
+};
+
+struct HostFiles {
+    /// Without those that are each host's own: what "mmm_config host" writes, and certificates.
+    FileDigests present;
+    FileDigests brought; ///< the record of the last "apply"
+};
+
+HostFiles look_at_files(const model::MmmConfig& config, ThisHost& host);
+
+struct FilePlan {
+    std::vector<std::string> to_bring = {};
+    /// Somebody has made these different on that host, and they stay so. Never cluster.conf.
+    std::vector<std::string> different = {};
+};
+
+/// Pure.
+FilePlan plan_files(const FileDigests& own, const HostFiles& other);
+
+} // namespace mmm::config_tool

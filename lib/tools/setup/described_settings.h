@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The servers' settings in cluster.conf: whether a server takes them, and how it gets them at once.
+#pragma once
+
+#include "lib/tools/setup/host_plan.h"
+#include "lib/tools/setup/this_host.h"
+
+#include <string>
+#include <vector>
+
+namespace mmm::config_tool {
+
+/// For SiteSettings::described. Pure.
+std::vector<std::string> described_lines(const model::MmmConfig& config, const std::string& host);
+
+/// The options that cluster.conf gives to single hosts, so that they may differ. Pure.
+std::vector<std::string> options_set_apart(const model::MmmConfig& config);
+
+/// Has the server's program read the new settings, without any file of the running server. Errors:
+/// refused, with the file, the line and the cause.
+Result<> try_described_settings(
+    const model::MmmConfig& config, const HostSituation& situation, ThisHost& host);
+
+/// For the new settings, and for those that SET GLOBAL has changed since. Pure.
+std::vector<SetVariable>
+variables_to_set(const model::MmmConfig& config, const HostSituation& situation);
+
+/// Of the settings that a later option file overrides. Pure.
+std::vector<std::string>
+warnings_of_described(const model::MmmConfig& config, const HostSituation& situation);
+
+} // namespace mmm::config_tool

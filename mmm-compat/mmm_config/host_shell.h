@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Runs commands on the hosts of the description: here directly, and elsewhere by the operator's
+// ssh.
+#pragma once
+
+#include "lib/tools/model/mmm_files/mmm_config.h"
+#include "lib/tools/setup/this_host.h"
+
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace mmm::config_tool {
+
+/// This host's name in the description; if it has none there, what it calls itself.
+std::string own_name(const model::MmmConfig& config, ThisHost& host);
+
+/// One word for a shell.
+std::string for_shell(std::string_view word);
+
+struct ShellAnswer {
+    bool is_ok = false;
+    std::string text; ///< standard output and standard error
+};
+
+class HostShell {
+public:
+    HostShell(const model::MmmConfig& config, ThisHost& host)
+        : config_(config)
+        , host_(host)
+    {
+    }
+
+    /// `name` is a host's or the third vote's. Errors: those of ssh.
+    Result<ShellAnswer>
+    run(const std::string& name, const std::string& command, std::string_view input = {});
+
+    /// The same for a command that has to succeed. Errors: also tool_failed with what it printed.
+    Result<>
+    demand(const std::string& name, const std::string& command, std::string_view input = {});
+
+private:
+    const model::MmmConfig& config_;
+    ThisHost& host_;
+    std::map<std::string, std::string> targets_; ///< under which ssh has reached each host
+};
+
+} // namespace mmm::config_tool
