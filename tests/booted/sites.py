@@ -117,20 +117,12 @@ class Site:
 
     def make_cluster(self):
         """By README. For two servers it says to name the quorum device in the place of the slaves."""
-        others = self.machines[1:]
         for step in readme.block_behind("**Make a cluster**"):
-            if step.command.startswith("pcs stonith create"):
-                if self.three:
-                    self.add_fencing_devices()
-            elif step.comment.startswith("and to "):
-                for machine in others:
-                    self.type(self[step.host], step.command.replace("M2:", f"{machine.name}:"))
-            elif step.comment.startswith("and on "):
-                on_each(self.machines, lambda machine, step=step: self.type(machine, step.command))
-            else:
-                command = step.command.replace("mmm_config new", f"mmm_config new {TIMING}")
-                pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", command)
-                self.type_again_if_told(self[step.host], command if self.three else pair)
+            command = step.command.replace("mmm_config new", f"mmm_config new {TIMING}")
+            pair = re.sub(r"--slaves \S+", f"--quorum-device arbiter={network.ADDRESSES['arbiter']}", command)
+            self.type_again_if_told(self[step.host], command if self.three else pair)
+        if self.three:
+            self.add_fencing_devices()
         self.wait_until_online()
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")

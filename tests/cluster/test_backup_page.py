@@ -17,7 +17,8 @@ from support.served_data import serving
 
 # What differs from run to run besides GTIDs.
 VARIABLE = ((r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", "TIME"),
-            (r"\d{8}T\d{6}Z", "NAME"), (r"\d+\.\d [KM]iB", "SIZE"), (r"in \d+ s", "in N s"), (r"\d+ tables", "N tables"),
+            (r"^#\d{6} .*GTID (\S+).*", r"#TIME GTID \1"), (r"\d{8}T\d{6}Z", "NAME"),
+            (r"\d+\.\d [KM]iB", "SIZE"), (r"in \d+ s", "in N s"), (r"\d+ tables", "N tables"),
             (r"(\d+-\d+-\d+,)+(?=\d+-\d+-\d+)", ""), (r"and M\d is the writer", "and M is the writer"))
 ORDERS = "SELECT COUNT(*), SUM(id) FROM app.orders"
 
@@ -38,7 +39,7 @@ class ThePageOnBackups(MovesOnAServer):
         if not (shutil.which("age") and shutil.which("rclone")):
             self.skipTest("age and rclone are not installed")
         super().setUp()
-        self.typed, self.moment, self.orders = [], "", ""
+        self.typed, self.moment, self.orders, self.mistake = [], "", "", ""
         self.terminals = contextlib.ExitStack()
         self.addCleanup(self.terminals.close)
 
@@ -54,9 +55,25 @@ class ThePageOnBackups(MovesOnAServer):
         for name in ("last_backup", "last_backup_verification", "restorable_until"):
             latest = max(map(int, re.findall(rf"^mmm_{name}_timestamp_seconds\S* (\d+)$", metrics, re.MULTILINE)))
             self.assertAlmostEqual(latest, time.time(), delta=600)
+        self.assert_status_knows_the_archive()
+
+    def assert_status_knows_the_archive(self):
+        """On the host that has neither taken the last backup nor archives."""
+        writer, other = self.masters()
+
+        def status():
+            return self.run_on(other, "sh", "-c", "mmm_control status || true")
+        self.wait_for("the backup", lambda: re.search(r"Last backup.* a restore can reach 2", status()), 60)
+        self.assertNotIn("can reach only", status())
+        for node in NODES:
+            self.run_on(node, "sh", "-ec", "echo max_archive_age = 1m >>/etc/mmm-ha/backup.cnf; "
+                                           "systemctl disable --now mmm-archive-logs.timer")
+        self.wait_for("the warning", lambda: f"on {writer}, run mmm_backup --archive-logs" in status(), 120)
+        self.run_on(writer, "mmm_backup", "--archive-logs")
+        self.wait_for("its end", lambda: "can reach only" not in status(), 50)
 
     def type(self, command):
-        text = command.text.replace("2026-12-18 05:29:00", self.moment)
+        text = command.text.replace("2026-12-18 05:29:00", self.moment).replace("0-1-181", self.mistake)
         self.typed.append(text)
         if "--serve" in text:
             printed = [self.terminals.enter_context(serving(command.host, *shlex.split(text)))]
@@ -84,6 +101,13 @@ class ThePageOnBackups(MovesOnAServer):
 
     def lab_orders_come_in(self):
         self.sql(self.writer(), "INSERT INTO app.orders VALUES (), (), ()")
+        self.wait_until_archived()
+
+    def lab_delete_the_orders(self):
+        self.sql("M1", "DELETE FROM app.orders WHERE id < 4")
+        self.mistake = re.search(r"\b0-\d+-\d+", self.sql("M1", "SELECT @@gtid_binlog_pos"))[0]
+        self.sql("M1", "INSERT INTO app.orders VALUES (4)")
+        self.orders = "4\t10"
         self.wait_until_archived()
 
     def lab_drop_the_table(self):

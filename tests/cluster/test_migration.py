@@ -126,7 +126,6 @@ class TwoMysqlMastersUnderKeepalived(InPlace):
         self.assertIn("M1 and M2 are writable", told)
         self.assertIn("on M1: keepalived runs or is enabled", told)
         self.sql("M2", "SET GLOBAL read_only = 1")
-        super().let_m1_ask_the_others()
 
     def end_the_old_manager(self):
         self.shell("M1", "systemctl disable keepalived")

@@ -7,10 +7,11 @@ import shlex
 import time
 import unittest
 
-from support.chores import ChoreTest, without_host
+from support.chores import DESCRIPTION, ChoreTest, without_host
 from support.cluster import NODES, REPOSITORY, lab
 from support.documents import Command, is_as_shown, sections
 from support.restores import in_the_long_run
+from support.stand_in_ssh import give_ssh
 from support.waiting import patient
 
 PAGE = os.path.join(REPOSITORY, "docs", "runbooks.md")
@@ -129,14 +130,9 @@ class TheRunbooks(Runbooks):
         self.assert_one_writer("M2")
 
     def lab_a_new_machine_for_M2(self):
-        self.run_on("M2", "sh", "-c", "echo lost >/var/lib/mysql/old-disk")
-        lab("power", "M2", "off")
-        self.wait("node=M2:fenced")
-
-    def lab_power_M2_on(self):
-        lab("power", "M2", "on")
-        self.wait("node=M2:standby")
-        self.run_on("M2", "sh", "-c", "find /var/lib/mysql /var/lib/mmm-ha -mindepth 1 -delete")
+        self.start_pcsd()
+        give_ssh(self, "M1")
+        self.make_new_machine("M2")
 
     def test_recovering_a_quarantined_host(self):
         self.follow("Recovering a quarantined host")
@@ -171,6 +167,7 @@ class ANewSlave(Runbooks):
     def setUp(self):
         super().setUp()
         self.with_slave2 = self.description()
+        give_ssh(self, "M1")
         self.start_pcsd()
 
     def test_adding_a_slave(self):
@@ -185,10 +182,11 @@ class ANewSlave(Runbooks):
         self.assertEqual(self.server_starts(), before)
 
     def lab_forget_slave2(self):
-        self.describe(without_host(self.with_slave2, "slave2", "192.168.0.74"))
+        self.put("M1", DESCRIPTION, without_host(self.with_slave2, "slave2", "192.168.0.74"))
 
     def lab_describe_slave2(self):
-        self.describe(self.with_slave2)
+        self.make_new_machine("slave2")
+        self.put("M1", DESCRIPTION, self.with_slave2)
 
 
 @in_the_long_run

@@ -26,6 +26,7 @@ PARTS = (
     "cluster/test_clone.MariaDB1011.test_rebuilds_a_host_under_writes",
     "cluster/test_fencing.FenceMmm.test_a_lost_writer_is_killed_and_followed",
     "cluster/test_readers.Readers.test_leave_a_replica_that_does_not_apply",  # addresses
+    "cluster/test_one_description.APrimaryOfItsOwnKind.*",  # the take-over, by ssh
     "cluster/test_walk.TheWalk.*",  # mmm_control
     "cluster/test_full_load.FullLoad.test_the_next_writer_lacks_only_the_last_commits",  # the servers' settings
     "cluster/test_safe_defaults.TheReadOnlyMaster.*",  # the ring

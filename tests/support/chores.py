@@ -51,6 +51,8 @@ class Running:
 
 
 class ChoreTest(ClusterTest):
+    unit = "mariadb"
+
     @contextlib.contextmanager
     def running(self, node, *argv):
         command = Running(self, node, argv)
@@ -66,13 +68,23 @@ class ChoreTest(ClusterTest):
     def put(self, node, path, text, mode="600"):
         self.run_on(node, "sh", "-ec", 'printf %s "$2" >"$1.new"; chmod "$3" "$1.new"; mv "$1.new" "$1"', "sh", path, text, mode)
 
+    def make_new_machine(self, node):
+        self.run_on(node, "sh", "-ec", f"""systemctl stop corosync; pkill -x 'mysqld|mariadbd' || true
+            rm -rf /etc/corosync/* /etc/mmm-ha /etc/mysql/mmm-ha /etc/mysql/*.conf.d/zz* /run/mmm-ha/* /var/lib/mmm-ha/*
+            rm -rf /var/lib/pacemaker/cib/* /var/lib/corosync/* /var/lib/pcsd/known-hosts
+            find /var/lib/mysql -mindepth 1 -delete; cp -a "$0"/template/*/data/. /var/lib/mysql
+            systemctl unmask {self.unit}; systemctl enable --now {self.unit}""", self.lab_folder(), within=120)
+
     def server_starts(self):
         return {node: self.run_on(node, "sh", "-c", "stat -c %Y /run/mysqld/mysqld.pid; cat /run/mysqld/mysqld.pid") for node in NODES}
 
     @staticmethod
-    def passwords():
-        folder = os.path.join(os.environ.get("MMM_LAB_DIR", "/var/tmp/mmm-lab"), os.environ["LAB"])
-        with open(os.path.join(folder, "passwords.json"), encoding="utf-8") as file:
+    def lab_folder():
+        return os.path.join(os.environ.get("MMM_LAB_DIR", "/var/tmp/mmm-lab"), os.environ["LAB"])
+
+    @classmethod
+    def passwords(cls):
+        with open(os.path.join(cls.lab_folder(), "passwords.json"), encoding="utf-8") as file:
             return json.load(file)
 
     def write_login(self, node):

@@ -103,6 +103,8 @@ NOT_TYPED = {
         "cluster_unreadable", "votes_unknown", "no_quorum", "writer_suspect", "replication_lag", "not_promotable",
         "server_silent", "server_overloaded", "writes_blocked", "writer_read_only", "writer_trouble",
         "failover_unknown", "writer_unreachable"),
+    "it needs ssh; tests/cluster/test_one_description.py types its command": ("settings_differ", "description_differs"),
+    "tests/cluster/test_backup_page.py provokes it, and types its commands": ("backup_behind",),
     "it needs small disks; tests/cluster/test_full_disks.py takes its steps": ("disk_space",),
     "it needs a full load; tests/cluster/test_full_load.py types its commands": ("failover_slow",),
     "it names no command": (

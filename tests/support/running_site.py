@@ -6,14 +6,11 @@ import time
 
 from support.cluster import ADDRESSES, NODES, Writes
 from support.first_steps import ACCOUNTS, on_all
-from support.typed_page import HOME, TypedPage
+from support.stand_in_ssh import give_ssh
+from support.typed_page import TypedPage
 
 RATE = 20
 PATIENCE_MS = 10000
-# There is no ssh between the nodes. This prints what the host has answered a moment before.
-SSH = f"""#!/bin/sh
-test "$5" = "mmm_config plan --this-host" && cat {HOME}/report-"$4"
-"""
 
 
 class RunningSite(TypedPage):
@@ -44,10 +41,7 @@ class RunningSite(TypedPage):
             self.assert_replicates(replica, source)
 
     def let_m1_ask_the_others(self):
-        self.write_on("M1", "/usr/local/bin/ssh", SSH, "755")
-        for node in NODES[1:]:
-            report = self.run_on(node, "mmm_config", "plan", "--this-host")
-            self.write_on("M1", f"{HOME}/report-{ADDRESSES[node]}", report, "600")
+        give_ssh(self, "M1")
 
     def start_writes(self, address):
         run = Writes(self.folder, RATE, patience_ms=PATIENCE_MS, to=address)

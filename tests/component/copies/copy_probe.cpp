@@ -189,13 +189,16 @@ Result<> expire(const Call& /*call*/, const Store& store)
                    : removed;
 }
 
-/// Options: backup, time (in seconds since the epoch), gtid, logs, allow_empty.
+/// Options: backup, time (in seconds since the epoch), gtid, before, logs, allow_empty.
 Result<Restoration> restoration_of(const Call& call, const Store& store)
 {
     RestoreOrder order{
         .wish = {call.option("backup"), {parse_number<std::int64_t>(call.option("time"))}},
         .logs = call.option("logs"),
         .allows_empty_tables = !call.option("allow_empty").empty()};
+    if (!call.option("before").empty()) {
+        order.wish.end.before = model::Transactions::parse(call.option("before")).value_or({});
+    }
     if (!call.option("gtid").empty()) {
         order.wish.end.transactions = model::Transactions::parse(call.option("gtid")).value_or({});
     }

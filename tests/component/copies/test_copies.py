@@ -6,6 +6,8 @@ import contextlib
 import glob
 import os
 import pathlib
+import re
+import shutil
 import threading
 import unittest
 
@@ -78,6 +80,10 @@ class Copies(unittest.TestCase):
 
     def restored(self, *arguments):
         return run_step(self.replica, "restore", *arguments).split("\n")[0]
+
+    def positions(self):
+        name = "gtid_binlog_pos" if self.kind.startswith("mariadb") else "gtid_executed"
+        return self.writer.value(f"@@global.{name}").replace("\n", "").split(",")
 
     def assert_same(self, server):
         wait_until(lambda: checksum(server) == checksum(self.writer), "both have the same rows")
@@ -208,6 +214,22 @@ class OfMariadb(Copies):
         self.exchange(self.replica)
         self.assertEqual(checksum(self.replica), wanted)
 
+    def test_goes_on_with_the_archive_up_to_right_before_a_transaction(self):
+        folder = os.path.join(self.replica.folder, "backups")
+        run_step(self.writer, "back-up", folder, "cluster=ours")
+        self.writer.sql(INSERT)
+        wanted, before = checksum(self.writer), set(self.positions())
+        self.writer.sql("DELETE FROM app.t")
+        mistake = re.sub(r":\d+-", ":", (set(self.positions()) - before).pop())
+        self.writer.sql(INSERT)
+        run_step(self.writer, "back-up", folder, "cluster=ours")
+        run_step(self.writer, "archive", folder, "cluster=ours")
+        self.restored(folder, f"before={mistake}")
+        self.exchange(self.replica)
+        self.assertEqual(checksum(self.replica), wanted)
+        with self.assertRaisesRegex(AssertionError, "do not have"):
+            self.restored(folder, f"before={mistake}000")
+
 
 class OfMariadbWithItsKeysInTheDataDirectory(Copies):
     def setUp(self):
@@ -237,6 +259,8 @@ class OfMariadb118(OfMariadb105):
 
 class OfMysql(Copies):
     kind = "mysql-8.0"
+    test_goes_on_with_the_archive_up_to_right_before_a_transaction = \
+        OfMariadb.test_goes_on_with_the_archive_up_to_right_before_a_transaction
 
     def test_under_writes_goes_on_where_it_was_taken(self):
         with Writing(self.writer):
@@ -254,6 +278,51 @@ class OfMysql(Copies):
         self.exchange(self.replica)
         self.follow(self.replica, self.writer)
         self.assert_same(self.replica)
+
+
+class WithInnodbsFilesElsewhere(Copies):
+    """One server has them on other disks, and the other in folders of its data directory."""
+
+    HOMES = {"innodb_log_group_home_dir": ("ib_logfile*", "#innodb_redo"), "innodb_undo_directory": ("undo*",),
+             "innodb_data_home_dir": ("ibdata*", "#ib_*"), "aria_log_dir_path": ("aria_log*",)}
+
+    def move_files(self, server, folder):
+        server.kill()
+        homes = {}
+        for option, patterns in self.HOMES.items():
+            if option.startswith("aria") and not self.kind.startswith("mariadb"):
+                continue
+            homes[option] = home = os.path.join(folder, option)
+            os.mkdir(home)
+            shutil.chown(home, "mysql")
+            for path in (path for pattern in patterns for path in glob.glob(os.path.join(server.datadir, pattern))):
+                shutil.move(path, home)
+        server.restart_with(**homes)
+        return list(homes.values())
+
+    def test_are_cloned_backed_up_and_restored(self):
+        homes = self.move_files(self.replica, self.replica.folder)
+        self.move_files(self.writer, self.writer.datadir)
+        pathlib.Path(homes[0], "of-the-site").touch()
+        self.agent(self.writer)("open")
+        transfer(self.writer, self.replica, self.incoming(self.replica))
+        self.exchange(self.replica)
+        self.assertEqual(checksum(self.replica), checksum(self.writer))
+        run_step(self.replica, "remove-old")
+        self.assertEqual([path for home in homes for path in glob.glob(f"{home}/.mmm-*")], [])
+        self.assertIn("of-the-site", os.listdir(homes[0]))
+        self.assertNotIn("ibdata1", os.listdir(self.replica.datadir))
+
+        store = os.path.join(self.replica.folder, "backups")
+        run_step(self.replica, "back-up", store)
+        self.writer.sql("DELETE FROM app.t")
+        run_step(self.writer, "restore", store)
+        self.exchange(self.writer)
+        self.assertEqual(checksum(self.writer), checksum(self.replica))
+
+
+class WithMysqlsFilesElsewhere(WithInnodbsFilesElsewhere):
+    kind = "mysql-8.0"
 
 
 del Copies  # its tests run in the classes that name a server

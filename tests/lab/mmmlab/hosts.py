@@ -71,8 +71,10 @@ def _install(node):
 def _describe(lab):
     first, *others = (Node(lab, host.name) for host in lab.topology.machines)
     first.run([_mmm_config(first), "new", *new_arguments(lab.topology)])
-    for node in others:
-        write_file(node.root(DESCRIPTION), _read(first.root(DESCRIPTION)), 0o600)
+    # A test that needs the monitoring account asks for it, and an older release does not know its line.
+    text = re.sub(r"(?m)^monitoring_password .*\n", "", _read(first.root(DESCRIPTION)))
+    for node in (first, *others):
+        write_file(node.root(DESCRIPTION), text, 0o600)
 
 
 def make_ready(node, expects_faults):
