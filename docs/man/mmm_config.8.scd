@@ -105,7 +105,7 @@ that everybody may read or write are refused.
 *plan*
 	Looks at all hosts, and changes nothing. It shows what *host* would do on each, which server takes the writes, and what *apply*
 	would do with the others. It fails if anything is in the way, and names the remedy. It asks the other hosts by *ssh*(1), without
-	a password, unless a _REPORT_ file has their reports.
+	a password and with this host's cluster.conf, unless a _REPORT_ file has their reports.
 
 	*--this-host*
 		Prints only this host's report. It has no passwords.
@@ -166,7 +166,15 @@ that everybody may read or write are refused.
 		*apply* cannot change). A failure is an object whose _event_ is _failed_, with its _text_.
 
 *apply*
-	Shows the same, asks, and makes all changes in one transaction. It refuses without quorum or a fencing device, and when a
+	Makes all hosts and the cluster match /etc/mmm-ha/cluster.conf. If *ssh*(1) reaches all hosts that are up, it shows the plan
+	of all of them, asks once, brings the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
+	a host that has missed an earlier change. A cluster.conf with *include* or *this* is not brought to other hosts.
+
+	*--this-host*
+		Uses no ssh, and changes only the cluster's configuration.
+
+	It then makes the changes that *diff* shows, in one transaction. For a parameter that the agent cannot reload, it first
+	restarts the servers one after the other, with one switchover. It refuses without quorum or a fencing device, and when a
 	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs. The cluster restarts
 	the empty servers of a new cluster.
 
@@ -177,9 +185,9 @@ that everybody may read or write are refused.
 	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and gives it the data with
 	*mmm_clone*(8). Its server does not start before that, and tables of its own are kept until *mmm_restore --remove-old*. The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
 	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
-	durability=lossless. No other server restarts.
+	durability=lossless. No other server restarts. A new machine with the name of a lost host joins in the same way.
 
-	A change that needs other steps first is refused with these steps: for instance a host's address, a password, or a quorum device.
+	A change that needs other steps first is refused with these steps: for instance a host's address or a quorum device.
 	After an interruption, run *apply* again to continue.
 
 	*--wait*

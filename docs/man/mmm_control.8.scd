@@ -122,8 +122,9 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	One of these moves, a line for each moment: the failure, fencing, refusals, operators' orders, the promotion, and
 	the old writer's return. The number after the last one tells what has happened since.
 
-*restart* [*--pause*] [*--empty-memory-tables*] [*--json*] _host_|*--all*
-	Restarts the server of one host, or of all: slaves first, each caught up before the next.
+*restart* [*--pause*] [*--empty-memory-tables*] [*--json*] _host_|*--all* [*--pending*]
+	Restarts the server of one host, or of all: slaves first, each caught up before the next. *--pending* leaves
+	out the servers on which no setting waits for a restart.
 	The writer role is moved away first, and each server writes its changed pages before its stop. Ends at the first host that does not return; run it again to
 	continue. *--pause* waits for Enter at each stopped host; without an answer the server stays
 	stopped. MEMORY tables that have rows need *--empty-memory-tables*. *why* shows which settings wait for a restart.

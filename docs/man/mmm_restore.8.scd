@@ -7,7 +7,7 @@ mmm_restore - restore a backup, to any point in time
 # SYNOPSIS
 
 *mmm_restore* [--src-dir _DIRECTORY_] [--version _BACKUP_] [--discard] [--dry-run] [--json]++
-*mmm_restore* [--to-time _TIME_ | --to-gtid _POSITION_] [--logs _DIRECTORY_] ...++
+*mmm_restore* [--to-time _TIME_ | --to-gtid _POSITION_ | --before-gtid _GTID_] [--logs _DIRECTORY_] ...++
 *mmm_restore* --cluster ...++
 *mmm_restore* --dest-dir _DIRECTORY_ ...++
 *mmm_restore* --serve _DIRECTORY_++
@@ -50,10 +50,14 @@ command that lets the server start.
 	include a transaction of that time or later.
 
 *--to-time* _TIME_
-	Stops before this time: "2026-12-18 05:30:00", in local time, or with "Z" or "+01:00" at the end.
+	Stops before this time: "2026-12-18 05:30:00", in local time, or with "Z" or "+01:00" at the end; or
+	"261218  5:30:00", as mariadb-binlog prints it.
 
 *--to-gtid* _POSITION_
 	MariaDB: up to this position and no further. MySQL: only these transactions.
+
+*--before-gtid* _GTID_
+	Stops right before this one transaction, such as 0-1-181 or UUID:181.
 
 *--dest-dir* _DIRECTORY_
 	Restores into this new directory only. No server of the cluster is touched.
