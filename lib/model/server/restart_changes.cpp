@@ -93,7 +93,11 @@ bool is_worth_a_line(const RunningSettings& running, const std::string& name)
 {
     const bool is_second_name =
         main_name(name) != name && running.variables.contains(main_name(name));
-    return !is_second_name && !is_set_by_cluster(name) && origin_of(running, name) != "persisted";
+    // At each start the server lowers these to what its limit of open files allows.
+    const bool is_lowered = (name == "open_files_limit" || name.starts_with("table_open_cache")) &&
+                            origin_of(running, name) != "statement";
+    return !is_second_name && !is_lowered && !is_set_by_cluster(name) &&
+           origin_of(running, name) != "persisted";
 }
 
 /// The table at the end of `mysqld --verbose --help`.

@@ -130,6 +130,16 @@ TEST(TheNextStart, ChangesWhatTheFilesDoNotSayOrSayOtherwise)
     EXPECT_THAT(set_at_run_time(running), ElementsAre(R"(max_connections = "500")"));
 }
 
+TEST(TheNextStart, LowersTheLimitsOfOpenFilesAgain)
+{
+    const model::RunningSettings running{
+        {{"open_files_limit", "20000"}, {"table_open_cache", "4985"}}, {}};
+    EXPECT_THAT(
+        changes_at_next_start(
+            running, {{"open_files_limit", "200000"}, {"table_open_cache", "50000"}}, ""),
+        IsEmpty());
+}
+
 TEST(TheNextStart, OfMysqlChangesNothingThatOnlyASessionHasSet)
 {
     const auto running = model::without_defaults(
