@@ -304,8 +304,8 @@ take_over(const TakeOverMeans& means, const RunningDatabase& database, const Hos
                 "settings, with one switchover\n")};
 }
 
-/// Of the nodes that are offline. Without ssh, a server tells that answers, and has neither tables
-/// nor any part in replication.
+/// Of the nodes that are offline. Without ssh a new machine is known by its server, which has no
+/// tables, no source and no transactions. It may have a replica: the writer's link back to it.
 std::vector<std::string> new_machines_among(
     const Wanted& wanted,
     const model::ClusterStatus& status,
@@ -320,7 +320,8 @@ std::vector<std::string> new_machines_among(
         const auto server =
             command.is_plan_shown ? Error{} : preflight.survey(wanted.description, node.name);
         if (contains(command.new_machines, node.name) ||
-            (server && !server->is_in_use() && server->facts.executed.empty())) {
+            (server && server->tables.empty() && !server->facts.link &&
+             server->facts.executed.empty())) {
             names.push_back(node.name);
         }
     }

@@ -119,8 +119,8 @@ class Described(ChoreTest):
     def values(self, variable):
         return [self.sql(node, f"SELECT @@global.{variable}") for node in NODES]
 
-    def status(self):
-        return self.run_on("M2", "sh", "-c", "mmm_control status || true")
+    def status(self, command="status"):
+        return self.run_on("M2", "sh", "-c", f"mmm_control {command} || true")
 
 
 class Settings(Described):
@@ -144,8 +144,9 @@ class Settings(Described):
         self.assertIn("OK: Restarted slave1.", self.control("M1", "restart", "--all", "--pending"))
         self.assertEqual(self.sql("slave1", "SELECT @@back_log, @@max_connections"), "77\t90")
         self.sql("M2", "SET GLOBAL sql_mode = ''")
-        self.wait_for("the note", lambda: 'for a few minutes now, sql_mode is "" on M2' in self.status(), 60)
-        self.assertNotIn("max_connections", self.status())
+        self.wait_for("the note", lambda: 'for a few minutes now, sql_mode is "" on M2' in self.status("why"), 60)
+        self.assertNotIn("max_connections", self.status("why"))
+        self.assertNotIn("sql_mode", self.status())
         self.assert_applies()
         self.assertEqual(set(self.values("sql_mode")), {"ANSI_QUOTES"})
         self.assert_ends_well()
