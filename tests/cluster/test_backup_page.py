@@ -104,10 +104,11 @@ class ThePageOnBackups(MovesOnAServer):
         self.wait_until_archived()
 
     def lab_delete_the_orders(self):
+        count, total = map(int, self.sql("M1", ORDERS).split())
         self.sql("M1", "DELETE FROM app.orders WHERE id < 4")
         self.mistake = re.search(r"\b0-\d+-\d+", self.sql("M1", "SELECT @@gtid_binlog_pos"))[0]
-        self.sql("M1", "INSERT INTO app.orders VALUES (4)")
-        self.orders = "4\t10"
+        self.sql("M1", "INSERT INTO app.orders VALUES (100)")
+        self.orders = f"{count + 1}\t{total + 100}"
         self.wait_until_archived()
 
     def lab_drop_the_table(self):

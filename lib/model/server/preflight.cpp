@@ -119,7 +119,9 @@ void compare_variables(Findings& findings, const PreflightHost& self, const Pref
         series_of(self) != series_of(peer)) {
         return;
     }
-    const auto names = differing_variables(self.settings->variables, peer.settings->variables);
+    auto names = differing_variables(self.settings->variables, peer.settings->variables);
+    // cluster.conf gives it to all hosts, and a server in use gets it at its restart.
+    std::erase(names, "skip_name_resolve");
     if (!names.empty()) {
         findings.warn(
             cat("after a failover the application would get different settings: ",

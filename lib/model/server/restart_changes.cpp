@@ -206,7 +206,13 @@ std::vector<std::string> changes_at_next_start(
         const auto option = options.find(main_name(name));
         const bool differs = option == options.end() ? !origin_of(running, name).empty()
                                                      : !is_in_force(option->second, value);
-        if (differs && is_worth_a_line(running, name) && !contains(own, main_name(name))) {
+        // The server shows by its name a choice that the files give by its number.
+        const bool is_by_number =
+            option != options.end() && parse_number<std::uint8_t>(option->second) &&
+            !parse_boolean(value) && value.find_first_of("0123456789") == std::string::npos &&
+            origin_of(running, name) != "statement";
+        if (differs && !is_by_number && is_worth_a_line(running, name) &&
+            !contains(own, main_name(name))) {
             lines.push_back(cat(
                 name,
                 " is ",

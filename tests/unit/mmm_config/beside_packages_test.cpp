@@ -140,6 +140,12 @@ TEST(TheNextStart, LowersTheLimitsOfOpenFilesAgain)
         IsEmpty());
 }
 
+TEST(TheNextStart, KeepsAChoiceThatTheFilesGiveByItsNumber)
+{
+    const model::RunningSettings running{{{"concurrent_insert", "ALWAYS"}}, {}};
+    EXPECT_THAT(changes_at_next_start(running, {{"concurrent_insert", "2"}}, ""), IsEmpty());
+}
+
 TEST(TheNextStart, OfMysqlChangesNothingThatOnlyASessionHasSet)
 {
     const auto running = model::without_defaults(
