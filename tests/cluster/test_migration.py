@@ -193,7 +193,8 @@ class AnInterruptedTakeOver(RunningSite):
             self.interrupt_at(step)
             self.assert_it_works(run)
         self.told("M1", *APPLY)
-        self.wait_until_whole()
+        self.wait_for("the cluster's own comparison", lambda: self.hosts()["M2"][1] == "AWAITING_RECOVERY" and
+                      "differs from M1 in app.old" in self.told("M1", "mmm_control", "why")[1], 120)
         self.assertIn("app.old", self.told("M1", "mmm_control", "compare")[1])
         self.assertIn("If M1 failed now, writes would stop", self.told("M1", "mmm_control", "status")[1])
 

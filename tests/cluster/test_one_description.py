@@ -78,6 +78,7 @@ class HostsWithoutACluster(APrimaryOfItsOwnKind):
 class Described(ChoreTest):
     def setUp(self):
         super().setUp()
+        self.wait_until_whole()
         if self.writer() != "M1":
             self.control("M1", "switchover", "M1")
             self.wait_until_whole()
