@@ -199,10 +199,10 @@ class AnInterruptedTakeOver(RunningSite):
         self.assertIn("If M1 failed now, writes would stop", self.told("M1", "mmm_control", "status")[1])
 
         self.lab("power", "M1", "off")
-        self.wait_for("the refusal", lambda: "before the cluster" in str(self.attribute("M2", "mmm-refusal-mysql")), 90)
+        self.wait_for("the refusal", lambda: "in app.old" in str(self.attribute("M2", "mmm-refusal-mysql")), 90)
         run.stop()
         self.run_on("M2", "mmm_control", "promote", "--accept-loss", "M2")
         self.wait("writer=M2")
         self.assertRegex(" ".join(self.run_on("M2", "mmm_control", "history").split()),
-                         "accepted .* M2 has data from before the cluster")
+                         "accepted .* differs from M1 in app.old")
         self.assert_nothing_lost(run, ("M2", "slave1"))
