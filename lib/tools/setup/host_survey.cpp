@@ -142,7 +142,9 @@ private:
     /// A server that runs without its unit is the cluster's, and systemd must not start another.
     Result<> start_server()
     {
-        if (host_.run({"systemctl", "is-active", "--quiet", installation_.unit})) {
+        // The cluster stops the server of a host that joins, and the unit notices that only later.
+        if (host_.run({"systemctl", "is-active", "--quiet", installation_.unit}) &&
+            (!found_.has_database || ask("SELECT 1"))) {
             situation_.unit = installation_.unit;
             return {};
         }
