@@ -168,7 +168,8 @@ Result<model::Checked> OwnAccounts::run(const ocf::Call& call)
     auto local = mysql::log_in(settings_, "", call.deadline.within(settings_.login_timeout()));
     RETURN_IF_ERROR(local);
     auto read = db::read_expiries(
-        *local, {settings_.agent_user, settings_.replication_user, "mmm_monitor"});
+        *local,
+        {settings_.agent_user, settings_.replication_user, "mmm_monitor", "mmm_monitoring"});
     RETURN_IF_ERROR(read);
     // An account may have been changed and changed back since the last run. That cannot explain an
     // older complaint, and each further wrong login may lock the account.

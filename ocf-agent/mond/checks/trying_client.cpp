@@ -220,7 +220,8 @@ model::Checked ClientTries::compare_ways_in(const ocf::Call& call) const
          .candidate_name = call.environment.node,
          .writer = *there,
          .candidate = *here,
-         .own_users = {settings_.agent_user, settings_.replication_user, "mmm_monitor"},
+         .own_users =
+             {settings_.agent_user, settings_.replication_user, "mmm_monitor", "mmm_monitoring"},
          .applications_key = client ? read_whole_file(client->public_key_file) : ""})};
 }
 
