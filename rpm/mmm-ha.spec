@@ -231,6 +231,8 @@ fi
 %{_mandir}/man7/ocf_mmm_transfer.7*
 %{_mandir}/man7/ocf_mmm_vip.7*
 %{_mandir}/man8/mmm_mond.8*
+%{_sbindir}/fence_mmm_lease
+%{_mandir}/man8/fence_mmm_lease.8*
 %dir %{_sysconfdir}/mmm-ha
 %dir %{_sharedstatedir}/mmm-ha
 %dir %{_localstatedir}/log/mmm-ha

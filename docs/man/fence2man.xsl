@@ -14,14 +14,17 @@
   <xsl:text>&quot;mmm-ha&quot; &quot;Fence agents&quot;&#10;.SH NAME&#10;</xsl:text>
   <xsl:value-of select="concat($page, ' \- ', @shortdesc, '&#10;')"/>
   <xsl:value-of select="concat('.SH SYNOPSIS&#10;.B pcs stonith create\fR \fIid\fR ', $page)"/>
-  <xsl:text> kill_program=\fIpath\fR address_map=\fIhost:address;...\fR [\fIoption\fR=\fIvalue\fR ...]&#10;.br&#10;</xsl:text>
-  <xsl:value-of select="concat('.B ', $page, '\fR \-o \fIaction\fR \-n \fIhost\fR \-k \fIprogram\fR [\fIoption\fR]...&#10;')"/>
-  <xsl:text>.SH DESCRIPTION&#10;</xsl:text>
+  <xsl:if test="parameters/parameter[@name='kill_program']">
+    <xsl:text> kill_program=\fIpath\fR address_map=\fIhost:address;...\fR [\fIoption\fR=\fIvalue\fR ...]&#10;.br&#10;</xsl:text>
+    <xsl:value-of select="concat('.B ', $page, '\fR \-o \fIaction\fR \-n \fIhost\fR \-k \fIprogram\fR [\fIoption\fR]...')"/>
+  </xsl:if>
+  <xsl:text>&#10;.SH DESCRIPTION&#10;</xsl:text>
   <xsl:apply-templates select="longdesc"/>
   <xsl:text>.SH OPTIONS&#10;</xsl:text>
   <xsl:apply-templates select="parameters/parameter[not(@deprecated)]"/>
-  <xsl:text>.SH EXIT STATUS&#10;0: done. 1: failed, or not proven. 2 (status): the host is off.&#10;</xsl:text>
-  <xsl:text>.SH SEE ALSO&#10;.BR stonith_admin (8),&#10;.BR pcs (8)&#10;</xsl:text>
+  <xsl:text>.SH EXIT STATUS&#10;0: done. 1: failed, or not proven.</xsl:text>
+  <xsl:if test="actions/action[@name='status']"> 2 (status): the host is off.</xsl:if>
+  <xsl:text>&#10;.SH SEE ALSO&#10;.BR stonith_admin (8),&#10;.BR pcs (8)&#10;</xsl:text>
 </xsl:template>
 
 <xsl:template match="parameter">

@@ -174,7 +174,8 @@ that everybody may read or write are refused.
 		Uses no ssh, and changes only the cluster's configuration.
 
 	It then makes the changes that *diff* shows, in one transaction. For a parameter that the agent cannot reload, it first
-	restarts the servers one after the other, with one switchover. It refuses without quorum or a fencing device, and when a
+	restarts the servers one after the other, with one switchover. A cluster with three nodes and no fencing device, or with a watchdog, gets the device
+	mmm-lease, see *fence_mmm_lease*(8). It refuses without quorum or fencing, and when a
 	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs. The cluster restarts
 	the empty servers of a new cluster.
 
@@ -200,7 +201,7 @@ that everybody may read or write are refused.
 		Does not ask. Required without a terminal.
 
 	*--fencing-later*
-		Applies also without a fencing device. Pacemaker starts nothing before there is one.
+		Applies also without a fencing device, and does not add mmm-lease in its place. Pacemaker starts nothing before there is one.
 
 *alerts*
 	Registers *mmm_alert*(8) with Pacemaker, for all databases and for each group of /etc/mmm-ha/alert.cnf, and enables

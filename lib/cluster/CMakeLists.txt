@@ -9,8 +9,8 @@ mmm_library(mmm_cluster_view
     cib_description.cpp constraint_xml.cpp crm_mon_xml.cpp read_cluster_view.cpp role_preference.cpp tool_time.cpp xml_document.cpp)
 target_link_libraries(mmm_cluster_view PUBLIC mmm_cluster_tools mmm_model PRIVATE LibXml2::LibXml2)
 
-# For mmm_mond alone.
-mmm_library(mmm_corosync process_group.cpp quorum.cpp)
+# For mmm_mond and fence_mmm_lease alone.
+mmm_library(mmm_corosync membership.cpp process_group.cpp quorum.cpp)
 target_link_libraries(mmm_corosync PUBLIC mmm_base PRIVATE PkgConfig::CPG PkgConfig::QUORUM)
 
 # For mmm_broker alone.

@@ -263,7 +263,8 @@ Result<model::ClusterDescription> describe_cib(std::string_view xml)
              level.text("target"),
              level.text("target-pattern"),
              level.text("target-attribute"),
-             level.text("target-value")});
+             level.text("target-value"),
+             level.text("id")});
     }
     for (const auto& alert :
          configuration.child("alerts").value_or(configuration).children("alert")) {

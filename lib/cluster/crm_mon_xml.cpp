@@ -66,7 +66,9 @@ model::ClusterNode read_node(const XmlElement& node)
         .maintenance = node.flag("maintenance"),
         .pending = node.flag("pending"),
         .unclean = node.flag("unclean"),
-        .attributes = {}};
+        .attributes = {},
+        .id = parse_number<std::uint32_t>(node.text("id")).value_or(0),
+        .is_expected = node.flag("expected_up")};
 }
 
 void read_attributes(const XmlElement& section, model::ClusterStatus& status)

@@ -3,11 +3,13 @@
 #include "lib/cluster/process_group.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/cluster/corosync_error.h"
 
 #include <corosync/cpg.h>
 #include <poll.h>
 #include <sys/uio.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <span>
@@ -18,6 +20,7 @@ namespace mmm::cluster {
 struct ProcessGroup::Member {
     cpg_handle_t handle = 0;
     std::uint32_t own_node = 0;
+    Hears hears = Hears::other_hosts;
     int fd = -1;
     int on_their_way = 0; ///< own messages that have not come back
     std::vector<Message> received;
@@ -52,23 +55,24 @@ ProcessGroup::ProcessGroup(std::unique_ptr<Member> member)
 ProcessGroup::ProcessGroup(ProcessGroup&&) noexcept = default;
 ProcessGroup::~ProcessGroup() = default;
 
-Result<ProcessGroup> ProcessGroup::join(const std::string& name)
+Result<ProcessGroup> ProcessGroup::join(const std::string& name, Hears hears)
 {
     auto member = std::make_unique<Member>();
+    member->hears = hears;
     cpg_callbacks_t callbacks{
         .cpg_deliver_fn =
             [](cpg_handle_t handle,
                const cpg_name*,
                std::uint32_t node,
-               std::uint32_t,
+               std::uint32_t process,
                void* text,
                std::size_t size) {
                 auto& told = Member::of(handle);
-                if (node != told.own_node) {
-                    told.received.push_back(
-                        {node, std::string(static_cast<const char*>(text), size)});
-                } else {
+                if (node == told.own_node && process == static_cast<std::uint32_t>(::getpid())) {
                     --told.on_their_way;
+                } else if (node != told.own_node || told.hears == Hears::other_processes) {
+                    told.received.push_back(
+                        {node, std::string(static_cast<const char*>(text), size), uptime_ms()});
                 }
             },
         .cpg_confchg_fn =
@@ -119,6 +123,12 @@ int ProcessGroup::fd() const
     return member_->fd;
 }
 
+void ProcessGroup::wait(Deadline deadline) const
+{
+    pollfd arrival{fd(), POLLIN, 0};
+    ::poll(&arrival, 1, static_cast<int>(deadline.remaining().count()));
+}
+
 Result<bool> ProcessGroup::send(std::string text)
 {
     const iovec part{.iov_base = text.data(), .iov_len = text.size()};
@@ -130,12 +140,18 @@ Result<bool> ProcessGroup::send(std::string text)
     return code == CS_OK;
 }
 
-Result<std::vector<ProcessGroup::Message>> ProcessGroup::receive()
+Result<> ProcessGroup::dispatch()
 {
     const auto code = ::cpg_dispatch(member_->handle, CS_DISPATCH_ALL);
     if (code != CS_OK && code != CS_ERR_TRY_AGAIN) {
         return corosync_error("receive messages", code);
     }
+    return {};
+}
+
+Result<std::vector<ProcessGroup::Message>> ProcessGroup::receive()
+{
+    RETURN_IF_ERROR(dispatch());
     return std::exchange(member_->received, {});
 }
 
@@ -144,16 +160,16 @@ std::vector<ProcessGroup::Change> ProcessGroup::changes()
     return std::exchange(member_->changes, {});
 }
 
-Result<bool> ProcessGroup::passes_messages(Deadline deadline)
+Result<bool> ProcessGroup::passes_messages(Deadline deadline, const std::string& text)
 {
     // A node that happens to hold the token delivers one message to itself without the others.
     for (int to_send = 2;;) {
-        RETURN_IF_ERROR(receive());
+        RETURN_IF_ERROR(dispatch());
         if (member_->on_their_way <= 0) {
             if (to_send-- == 0) {
                 return true;
             }
-            if (auto sent = send("?"); !sent || !*sent) {
+            if (auto sent = send(text); !sent || !*sent) {
                 return sent;
             }
         }

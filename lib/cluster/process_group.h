@@ -21,6 +21,7 @@ public:
     struct Message {
         std::uint32_t node = 0; ///< corosync's node id of the sender
         std::string text;
+        std::int64_t at_ms = 0; ///< of this host's uptime, when it was read
     };
 
     /// A host's process has joined the group, or corosync has lost the whole host.
@@ -30,8 +31,11 @@ public:
         std::uint32_t node = 0;
     };
 
+    /// Whose messages receive() returns.
+    enum class Hears { other_hosts, other_processes };
+
     /// Errors: unreachable when corosync does not run.
-    static Result<ProcessGroup> join(const std::string& name);
+    static Result<ProcessGroup> join(const std::string& name, Hears hears = Hears::other_hosts);
 
     ProcessGroup(ProcessGroup&&) noexcept;
     ProcessGroup(const ProcessGroup&) = delete;
@@ -42,17 +46,20 @@ public:
     /// Readable when receive() has something.
     [[nodiscard]] int fd() const;
 
+    /// Returns when receive() has something, or at the deadline.
+    void wait(Deadline deadline) const;
+
     /// Sends to all members. Returns false if corosync is busy for now. Errors: unreachable.
     Result<bool> send(std::string text);
 
-    /// Returns the messages from other hosts, without waiting.
+    /// Returns the messages that have arrived, without waiting.
     /// Errors: unreachable when corosync has ended.
     Result<std::vector<Message>> receive();
 
     /// True if Corosync passes messages around all of its members by the deadline. It does not from
-    /// the moment that a member is cut off until there is a new membership. Only for a group in
-    /// which this process sends nothing else.
-    Result<bool> passes_messages(Deadline deadline);
+    /// the moment that a member is cut off until there is a new membership. The others get
+    /// `text` twice.
+    Result<bool> passes_messages(Deadline deadline, const std::string& text = "?");
 
     /// Returns the membership changes that receive() has seen since the last call of changes().
     std::vector<Change> changes();
@@ -61,6 +68,8 @@ private:
     struct Member;
 
     explicit ProcessGroup(std::unique_ptr<Member> member);
+
+    Result<> dispatch();
 
     std::unique_ptr<Member> member_;
 };

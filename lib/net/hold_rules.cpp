@@ -16,6 +16,55 @@ std::string hold_table(unsigned port)
     return cat(" inet mmm_hold_", port, " ");
 }
 
+/// nftables refuses to delete a table that is not there.
+std::string table_removal(const std::string& table)
+{
+    return cat("add table", table, "\ndelete table", table, "\n");
+}
+
+std::string lease_table(std::string_view family, unsigned port)
+{
+    return cat(" ", family, " mmm_lease_", port, " ");
+}
+
+/// A table's set `leased` has the `elements` for the time `left`.
+std::string leased_set(
+    const std::string& table,
+    std::string_view type,
+    const std::vector<std::string>& elements,
+    std::chrono::milliseconds left)
+{
+    auto rules = cat("add table", table, "\nflush table", table, "\n");
+    rules += cat("add set", table, "leased { type ", type, "; flags timeout; }\n");
+    rules += cat("flush set", table, "leased\n");
+    for (const auto& element : elements) {
+        if (left.count() > 0) { // a time-out of 0 is none
+            rules += cat(
+                "add element", table, "leased { ", element, " timeout ", left.count(), "ms }\n");
+        }
+    }
+    return rules;
+}
+
+/// The packets themselves keep the set `talking` filled, so no program has to be awake. Nothing
+/// fills it again once it has run empty.
+std::string isolation_rules(const std::string& table, const Isolation& isolation)
+{
+    const auto ring = cat("add rule", table, "answers udp dport 5404-5412 ");
+    if (isolation.begins_now || isolation.after_silence.count() == 0) {
+        return isolation.begins_now ? cat(ring, "drop\n") : "";
+    }
+    const auto talks =
+        cat("update @talking { meta l4proto timeout ",
+            isolation.after_silence.count(),
+            "ms } accept\n");
+    auto rules = cat("add set", table, "talking { type inet_proto; flags dynamic, timeout; }\n");
+    rules += cat("add set", table, "watched { type inet_proto; flags dynamic; }\n");
+    rules += cat(ring, "meta l4proto @talking ", talks);
+    rules += cat(ring, "meta l4proto @watched drop\n");
+    return cat(rules, ring, "add @watched { meta l4proto } ", talks);
+}
+
 } // namespace
 
 std::string hold_rules(const Hold& hold)
@@ -60,8 +109,7 @@ std::string hold_rules(const Hold& hold)
 
 std::string release_rules(unsigned port)
 {
-    // nftables refuses to delete a table that is not there.
-    return cat("add table", hold_table(port), "\ndelete table", hold_table(port), "\n");
+    return table_removal(hold_table(port));
 }
 
 std::string list_senders_command(unsigned port)
@@ -84,6 +132,61 @@ ClientPorts senders_in(std::string_view listing)
         }
     }
     return senders;
+}
+
+std::string
+lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation)
+{
+    const auto table = lease_table("inet", server.port);
+    const auto in = cat("add rule", table, "requests ");
+    const auto out = cat("add rule", table, "answers ");
+    auto rules = leased_set(table, "nf_proto", {"ipv4", "ipv6"}, left);
+    rules += cat("add chain", table, "requests { type filter hook input priority 0; }\n");
+    rules += cat("add chain", table, "answers { type filter hook output priority 0; }\n");
+    rules += isolation_rules(table, isolation);
+    rules += cat(in, "meta nfproto @leased accept\n", out, "meta nfproto @leased accept\n");
+    rules += cat(in, "tcp dport ", server.port, " drop\n");
+    rules += address_rules(in, "daddr", server.addresses, "drop");
+    rules += cat(out, "tcp flags & rst == rst accept\n");
+    rules +=
+        cat(out, "tcp sport ", server.port, " drop\n", out, "tcp dport ", server.port, " drop\n");
+    rules += server.user == 0 ? "" : cat(out, "meta skuid ", server.user, " drop\n");
+    rules += address_rules(out, "saddr", server.addresses, "drop");
+
+    const auto arp = lease_table("arp", server.port);
+    rules += leased_set(arp, "ether_type", {"ip"}, left);
+    rules += cat("add chain", arp, "answers { type filter hook output priority 0; }\n");
+    rules += cat("add rule", arp, "answers arp ptype @leased accept\n");
+    for (const auto& address : server.addresses) {
+        if (address.family == Family::ipv4) {
+            rules += cat("add rule", arp, "answers arp saddr ip ", to_text(address), " drop\n");
+        }
+    }
+    return rules;
+}
+
+std::string end_of_lease_rules(unsigned port)
+{
+    return table_removal(lease_table("inet", port)) + table_removal(lease_table("arp", port));
+}
+
+std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced)
+{
+    const auto table = cat(" inet mmm_fenced_", port, " ");
+    auto rules = table_removal(table);
+    if (fenced.empty()) {
+        return rules;
+    }
+    rules += cat("add table", table, "\n");
+    rules += cat("add chain", table, "in { type filter hook input priority 0; }\n");
+    rules += cat("add chain", table, "out { type filter hook output priority 0; }\n");
+    rules +=
+        address_rules(cat("add rule", table, "in tcp dport ", port, " "), "saddr", fenced, "drop");
+    return rules + address_rules(
+                       cat("add rule", table, "out tcp dport ", port, " "),
+                       "daddr",
+                       fenced,
+                       "reject with tcp reset");
 }
 
 } // namespace mmm::net

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The commands of nftables that hold back the packets between a server and its clients. Unlike a
-// gate's table, a hold's has no owner: it outlives its process, and ends by a time-out. Pure.
+// gate's table, these have no owner, and outlive their process. A hold ends by a time-out, and the
+// hold of a lease begins by one. Pure.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -39,5 +40,30 @@ std::string list_senders_command(unsigned port);
 std::string forget_senders_command(unsigned port);
 
 ClientPorts senders_in(std::string_view listing);
+
+struct LeasedServer {
+    unsigned port = 0;
+    unsigned user = 0;                     ///< covers the server's other ports, unless it is root
+    std::vector<IpAddress> addresses = {}; ///< the floating ones
+};
+
+/// A host that may have been fenced must stop its resources before it meets the others again, or
+/// Pacemaker would find two writers, and might demote the new one. So Corosync's packets are
+/// dropped from then on, which takes the host's quorum.
+struct Isolation {
+    std::chrono::milliseconds after_silence{}; ///< of Corosync, as in a frozen host; 0 for never
+    bool begins_now = false;
+};
+
+/// When the time `left` has passed, the server neither answers nor replicates, and the addresses
+/// are silent. Each call makes the tables anew, so it also mends what a firewall has flushed.
+std::string
+lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation);
+
+std::string end_of_lease_rules(unsigned port);
+
+/// Nothing passes between the server and those of the `fenced` hosts. Removes the table if there
+/// are none.
+std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced);
 
 } // namespace mmm::net

@@ -61,7 +61,13 @@ std::optional<Nftables> load_nftables()
 
 Result<std::string> run_in_library(const std::string& commands, FilterRun run)
 {
-    static const auto nftables = load_nftables();
+    // A child may have closed the socket of its parent's context.
+    static std::optional<Nftables> nftables;
+    static pid_t owner = 0;
+    if (owner != ::getpid()) {
+        owner = ::getpid();
+        nftables = load_nftables();
+    }
     if (!nftables) {
         return Error{Errc::missing_software, "the package nftables is not installed"};
     }

@@ -2,11 +2,20 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/node/client_hold.h"
 
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/net/address_removal.h"
+#include "lib/net/held_addresses.h"
 #include "lib/net/hold_rules.h"
 #include "lib/net/lost_connections.h"
+#include "lib/net/network_namespace.h"
 #include "lib/net/packet_filter.h"
 #include "lib/net/tcp_connections.h"
+#include "lib/node/server_connections.h"
+
+#include <pwd.h>
+
+#include <algorithm>
 
 namespace mmm::mysql {
 
@@ -15,6 +24,24 @@ namespace {
 Result<> change_hold(const std::string& commands, Deadline deadline)
 {
     RETURN_IF_ERROR(net::run_filter_in_child(commands, deadline));
+    return {};
+}
+
+Result<> remove_floating_addresses(Deadline deadline)
+{
+    const auto lock = net::lock_network_namespace(deadline);
+    auto netlink = lock ? net::Netlink::open() : lock.error();
+    const auto present = netlink ? netlink->addresses() : netlink.error();
+    RETURN_IF_ERROR(present);
+    for (const auto& held : net::held_addresses()) {
+        net::forget_held(held.address);
+        const auto copy =
+            std::ranges::find(*present, held.address, &net::InterfaceAddress::address);
+        if (copy != present->end()) {
+            const auto link = netlink->link_by_index(copy->link_index).value_or(std::nullopt);
+            RETURN_IF_ERROR(net::remove_keeping_others(*netlink, *copy, link ? link->name : ""));
+        }
+    }
     return {};
 }
 
@@ -63,6 +90,54 @@ Result<> check_client_hold(unsigned port, Deadline deadline)
     const auto rules = net::hold_rules({.port = port, .lifetime = hold_lifetime});
     RETURN_IF_ERROR(net::run_filter_in_child(rules, deadline, net::FilterRun::trial));
     return {};
+}
+
+Result<> enforce_lease(
+    const Settings& settings, const model::HostLease& lease, std::chrono::milliseconds length)
+{
+    // Once, because a directory service may be out of reach when it matters.
+    static const auto user_id = [&] {
+        const auto* account = ::getpwnam(settings.user.c_str());
+        return account == nullptr ? 0 : account->pw_uid;
+    }();
+    net::LeasedServer server{settings.port, user_id};
+    // The last renewal that the others have heard may be an interval older than the silence.
+    const net::Isolation isolation{
+        std::max(length - model::renewal_interval, std::chrono::milliseconds()),
+        !lease.ended.empty()};
+    for (const auto& held : net::held_addresses()) {
+        server.addresses.push_back(held.address);
+    }
+    // The time-out counts from the moment at which the kernel takes it, which a stall makes later.
+    constexpr std::int64_t longest_call_ms = 100;
+    for (int tries = 2;; --tries) {
+        const auto began_ms = uptime_ms();
+        RETURN_IF_ERROR(
+            net::run_filter_commands(net::lease_rules(server, lease.left(began_ms), isolation)));
+        if (tries == 1 || uptime_ms() - began_ms < longest_call_ms) {
+            return {};
+        }
+    }
+}
+
+Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts)
+{
+    std::vector<net::IpAddress> addresses;
+    for (const auto& [name, host] : hosts) {
+        if (const auto address = net::parse_ip_address(host.address)) {
+            addresses.push_back(*address);
+        }
+    }
+    return net::run_filter_commands(net::fence_rules(port, addresses));
+}
+
+Result<> remove_lease_rules(unsigned port, bool has_run_out, Deadline deadline)
+{
+    if (has_run_out) {
+        end_all_connections(port);
+        RETURN_IF_ERROR(remove_floating_addresses(deadline));
+    }
+    return change_hold(net::end_of_lease_rules(port) + net::fence_rules(port, {}), deadline);
 }
 
 } // namespace mmm::mysql

@@ -7,8 +7,10 @@
 #include "lib/base/deadline.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
+#include "lib/model/writer/host_lease.h"
 #include "lib/net/gate_rules.h"
 #include "lib/net/hold_rules.h"
+#include "lib/node/settings.h"
 
 #include <chrono>
 #include <optional>
@@ -35,5 +37,17 @@ Result<> release_clients(unsigned port, Deadline deadline);
 
 /// Lets the kernel try the rules, and changes nothing.
 Result<> check_client_hold(unsigned port, Deadline deadline);
+
+/// Gives the kernel its part of the lease; `length` is 0 while it is unknown. Only for a background
+/// process, as is the next (net::run_filter_commands()).
+Result<> enforce_lease(
+    const Settings& settings, const model::HostLease& lease, std::chrono::milliseconds length);
+
+Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
+
+/// Lets the server answer without a lease. After a lease that has `run_out`, other hosts may have
+/// the floating addresses and the writer's role. So those addresses are removed first, and the
+/// answers that were held back are dropped with their connections.
+Result<> remove_lease_rules(unsigned port, bool has_run_out, Deadline deadline);
 
 } // namespace mmm::mysql

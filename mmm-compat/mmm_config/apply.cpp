@@ -379,7 +379,7 @@ Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& clu
     }
     HostChange further;
     plan_timing(wanted.config, host, further);
-    plan_fencing(wanted.config, comparison->current, further);
+    plan_fencing(wanted.config, comparison->current, false, further);
     auto difference = comparison->difference;
     add_new(difference.lines, further.lines);
     if (const auto primary = primary_in_take_over(comparison->current); !primary.empty()) {
@@ -433,7 +433,7 @@ Outcome apply(
     plan_parameter_change(
         {comparison->cib, comparison->current, comparison->difference, *status}, hosts);
     plan_timing(wanted.config, host, hosts);
-    plan_fencing(wanted.config, comparison->current, hosts);
+    plan_fencing(wanted.config, comparison->current, command.fencing_later, hosts);
     const auto running = find_running_database(wanted, *comparison, *status, preflight);
     if (running) {
         std::ranges::move(take_over_changes(running->plan), std::back_inserter(hosts.lines));
@@ -453,6 +453,7 @@ Outcome apply(
         reasons.push_back(cat("could not apply the files: ", line));
     }
     if (!has_fencing(comparison->current) && !model::watchdog_of(wanted.config) &&
+        !wants_lease_fencing(wanted.config, comparison->current, command.fencing_later) &&
         (!command.fencing_later || (running && !command.dry_run))) {
         reasons.push_back(cat(
             "could not apply the files: the cluster has no fencing device, and cannot fail over "

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/fence_devices.h"
+#include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/model/configuration/configuration_in_effect.h"
@@ -15,6 +16,9 @@
 namespace mmm::config_tool {
 
 namespace {
+
+constexpr std::string_view lease_device = "mmm-lease";
+constexpr std::string_view own_levels = "mmm-level-";
 
 void add_fencing_step(const std::string& what, std::vector<std::string> argv, HostChange& change)
 {
@@ -68,21 +72,71 @@ devices_for(const model::ClusterConfiguration& configuration, const std::string&
 {
     std::vector<std::string> ids;
     for (const auto& device : configuration.resources) {
-        if (model::can_switch_off(device) && model::names_node(device, node) != false) {
+        if (model::can_switch_off(device) && !model::is_lease_device(device) &&
+            model::names_node(device, node) != false) {
             ids.push_back(device.id);
         }
     }
     return ids;
 }
 
-/// In one step: a first level alone would take the watchdog away.
-void add_levels(const std::string& node, std::vector<std::string> devices, HostChange& change)
+/// It is tried once, so that the next level need not wait.
+void add_lease_device(HostChange& change)
 {
-    devices.emplace_back(model::watchdog_device);
+    const auto pair = [](std::string_view name, std::string_view value) {
+        return cat(
+            "<nvpair id='", lease_device, "-", name, "' name='", name, "' value='", value, "'/>");
+    };
+    auto xml =
+        cat("<primitive id='",
+            lease_device,
+            "' class='stonith' type='fence_mmm_lease'>",
+            "<instance_attributes id='",
+            lease_device,
+            "-parameters'>",
+            pair("pcmk_host_check", "none"),
+            pair("pcmk_reboot_retries", "1"),
+            pair("pcmk_off_retries", "1"),
+            "</instance_attributes><meta_attributes id='",
+            lease_device,
+            "-meta'>");
+    for (const auto& setting : model::device_settings) {
+        xml += pair(setting.name, setting.value);
+    }
+    add_fencing_step(
+        cat("fencing device ", lease_device, ": fences a lost host without a power switch"),
+        {"cibadmin",
+         "--create",
+         "--scope",
+         "resources",
+         "--xml-text",
+         cat(xml, "</meta_attributes></primitive>")},
+        change);
+}
+
+/// True if the node has no levels, or only ours, which lack one of the `devices`.
+bool needs_levels(
+    const std::vector<model::FencingLevel>& levels,
+    const std::vector<std::string>& devices,
+    bool has_lease)
+{
+    const bool are_ours = std::ranges::all_of(levels, [&](const model::FencingLevel& level) {
+        return level.id.starts_with(own_levels) && level.devices.size() == 1 &&
+               contains(devices, level.devices.front());
+    });
+    return devices.size() > 1 &&
+           (levels.empty() || (has_lease && are_ours && levels.size() < devices.size()));
+}
+
+/// In one step: a first level alone would take the watchdog away.
+void add_levels(
+    const std::string& node, const std::vector<std::string>& devices, HostChange& change)
+{
     std::string xml = "<configuration><fencing-topology>";
     for (std::size_t i = 0; i < devices.size(); ++i) {
         xml +=
-            cat("<fencing-level id='mmm-level-",
+            cat("<fencing-level id='",
+                own_levels,
                 node,
                 "-",
                 i + 1,
@@ -111,15 +165,30 @@ bool has_fencing(const model::ClusterDescription& current)
 {
     return model::fences_by_watchdog(properties_of(current)) ||
            std::ranges::any_of(current.resources, [](const auto& resource) {
-               return resource.agent.starts_with("stonith:");
+               return resource.agent.starts_with("stonith:") &&
+                      resource.agent != model::lease_agent;
            });
+}
+
+bool wants_lease_fencing(
+    const model::MmmConfig& config, const model::ClusterDescription& current, bool fencing_later)
+{
+    const auto configuration = model::in_effect(current);
+    const auto wish = config.top.text("fence_by_lease");
+    if (!wish.empty() || std::ranges::any_of(configuration.resources, model::is_lease_device)) {
+        return wish != "no";
+    }
+    return model::why_no_lease_fencing(config).empty() &&
+           model::obstacle_to_lease(configuration).empty() &&
+           (model::watchdog_of(config) || (!has_fencing(current) && !fencing_later));
 }
 
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current)
 {
     std::vector<std::string> missing;
-    if (model::fences_by_watchdog(properties_of(current))) {
+    if (model::fences_by_watchdog(properties_of(current)) ||
+        wants_lease_fencing(config, current, false)) {
         return missing;
     }
     const auto configuration = model::in_effect(current);
@@ -132,20 +201,41 @@ missing_devices(const model::MmmConfig& config, const model::ClusterDescription&
 }
 
 void plan_fencing(
-    const model::MmmConfig& config, const model::ClusterDescription& current, HostChange& change)
+    const model::MmmConfig& config,
+    const model::ClusterDescription& current,
+    bool fencing_later,
+    HostChange& change)
 {
     const auto configuration = model::in_effect(current);
     const bool has_watchdog = model::watchdog_of(config).has_value();
+    const bool has_lease = wants_lease_fencing(config, current, fencing_later);
+    std::string lease;
     for (const auto& device : configuration.resources) {
-        if (model::is_fence_device(device)) {
+        if (model::is_lease_device(device) && !has_lease) {
+            change.lines.push_back(cat("- fencing device ", device.id));
+            change.before.push_back(
+                {cat("remove the fencing device ", device.id),
+                 {{"pcs", "stonith", "delete", device.id}}});
+        } else if (model::is_fence_device(device)) {
             complete_device(device, has_watchdog, change);
+            lease = model::is_lease_device(device) ? device.id : lease;
         }
+    }
+    if (has_lease && lease.empty()) {
+        lease = lease_device;
+        add_lease_device(change);
     }
     for (const auto& node : model::nodes_of(config)) {
         auto devices = devices_for(configuration, node.name);
-        if (has_watchdog && !devices.empty() &&
-            model::levels_of(configuration, node.name).empty()) {
-            add_levels(node.name, std::move(devices), change);
+        if (has_lease) {
+            devices.insert(devices.begin(), lease);
+        }
+        if (has_watchdog) {
+            devices.emplace_back(model::watchdog_device);
+        }
+        if ((has_lease || has_watchdog) &&
+            needs_levels(model::levels_of(configuration, node.name), devices, has_lease)) {
+            add_levels(node.name, devices, change);
         }
     }
 }

@@ -20,17 +20,25 @@ constexpr std::string_view restart_for_sbd =
 
 model::NameValues properties_of(const model::ClusterDescription& description);
 
-/// By a device, or by a watchdog.
+/// By a device of the site, or by a watchdog.
 bool has_fencing(const model::ClusterDescription& current);
+
+/// As the description says. Where it is silent, a device of this kind stays, and one is added if it
+/// can work and the cluster has a watchdog, or has no fencing and is not promised any for later.
+bool wants_lease_fencing(
+    const model::MmmConfig& config, const model::ClusterDescription& current, bool fencing_later);
 
 /// A command that makes a device for each node that none names, to be completed.
 std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current);
 
-/// Adds the steps that complete the devices, whoever has made them: they get their settings. With a
-/// watchdog in the description each node without levels gets its devices as the first levels, and
-/// the watchdog as the last. No value is replaced.
+/// Adds the steps that complete the devices, whoever has made them: they get their settings, and no
+/// value is replaced. With the lease or a watchdog each node gets levels: the lease, its devices,
+/// the watchdog. Levels that the site has made stay as they are.
 void plan_fencing(
-    const model::MmmConfig& config, const model::ClusterDescription& current, HostChange& change);
+    const model::MmmConfig& config,
+    const model::ClusterDescription& current,
+    bool fencing_later,
+    HostChange& change);
 
 } // namespace mmm::config_tool

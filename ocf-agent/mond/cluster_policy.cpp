@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/cluster/cib_description.h"
+#include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/host/admin_order.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mond/configuration_watch.h"
@@ -32,6 +33,7 @@ constexpr char said_maintenance = 'm';
 constexpr char said_unmanaged = 'u';
 constexpr char said_ordered = 'o';
 constexpr char said_quorum_ignored = 'q';
+constexpr char said_lease_device = 'l';
 
 constexpr std::chrono::milliseconds pause_before_policy_restart{1000};
 
@@ -87,6 +89,10 @@ std::string read_policy(const ocf::Call& call)
     const auto policy = model::value_of(configuration->properties, "no-quorum-policy");
     if (policy == "ignore" || policy == "freeze") {
         said += said_quorum_ignored;
+    }
+    if (std::ranges::any_of(configuration->resources, model::is_lease_device) &&
+        model::obstacle_to_lease(*configuration).empty()) {
+        said += said_lease_device;
     }
     return said;
 }
@@ -146,6 +152,7 @@ void ClusterPolicy::seen(const Message& message)
     if (said.starts_with(said_read)) {
         in_force_ = said.find(said_maintenance) != std::string::npos;
         stops_without_quorum_ = said.find(said_quorum_ignored) == std::string::npos;
+        fences_by_lease_ = said.find(said_lease_device) != std::string::npos;
         const bool unmanaged = said.find(said_unmanaged) != std::string::npos;
         if (std::exchange(unmanaged_, unmanaged) != unmanaged) {
             log::info(

@@ -10,6 +10,7 @@
 #include "ocf-agent/runtime/agent.h"
 
 #include <functional>
+#include <optional>
 
 namespace mmm::mond {
 
@@ -37,6 +38,9 @@ public:
     /// True if no-quorum-policy stops the resources or ends the node.
     [[nodiscard]] bool stops_without_quorum() const { return stops_without_quorum_; }
 
+    /// Whether the cluster can fence its hosts by their leases; nothing before the first reading.
+    [[nodiscard]] std::optional<bool> fences_by_lease() const { return fences_by_lease_; }
+
 private:
     void start_later();
     void seen(const Message& message);
@@ -48,6 +52,7 @@ private:
     bool in_force_ = false;
     bool unmanaged_ = false;
     bool stops_without_quorum_ = true;
+    std::optional<bool> fences_by_lease_;
 };
 
 } // namespace mmm::mond

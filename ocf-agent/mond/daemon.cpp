@@ -108,6 +108,7 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
           settings_,
           policy_,
           {[this] { return life_.server().has_value(); }, [this] { server_.kill(); }})
+    , renewal_(loop_, call_, settings_, policy_)
     , alone_(loop_, call_, settings_)
     , commit_guard_(loop_, call_, settings_)
     , health_(loop_, call_, settings_, life_, lease_)
@@ -258,6 +259,7 @@ void Daemon::watch_executor()
     if (const auto pid = parse_number<pid_t>(text == nullptr ? "" : text)) {
         watch_executor(*pid);
         lease_.start();
+        renewal_.start();
         if (settings_.continues_in_pair) {
             alone_.start("mmm-alone", mysql::watch_acknowledgements);
         }

@@ -15,6 +15,7 @@
 #include "ocf-agent/mond/health_reporter.h"
 #include "ocf-agent/mond/judging.h"
 #include "ocf-agent/mond/lease_keeper.h"
+#include "ocf-agent/mond/lease_renewal.h"
 #include "ocf-agent/mond/ping_watch.h"
 #include "ocf-agent/mond/server_life.h"
 #include "ocf-agent/mond/server_ping.h"
@@ -67,6 +68,7 @@ private:
     Judging judging_;
     ClusterPolicy policy_;
     LeaseKeeper lease_;
+    LeaseRenewal renewal_;
     WriterTask alone_;
     WriterTask commit_guard_;
     HealthReporter health_;

@@ -118,6 +118,9 @@ bool LeaseKeeper::is_needed() const
     if (settings_.lease.count() == 0) {
         return false;
     }
+    if (mysql::read_host_lease(call_.environment.resource).is_held()) {
+        return true;
+    }
     // A promotion outlives its executor. It holds this lock until it has marked the host as the
     // writer, so the lock is looked at before the mark.
     const auto lock = mysql::lock_replication(call_.environment.resource, Deadline::after({}));
@@ -148,6 +151,7 @@ void LeaseKeeper::look()
         grant();
     }
     lease_->change_rules(rules_of(settings_, policy_));
+    lease_->end(mysql::read_host_lease(call_.environment.resource).ended);
     if (const auto at_ms = quorum_.quorate_at()) {
         lease_->corosync_answered(*at_ms, true);
     }

@@ -38,7 +38,7 @@ public:
     void start();
 
     /// True if the server is writable, or a running action may make it writable. The daemon must
-    /// then stay, to be able to make it read-only.
+    /// then stay, to be able to make it read-only. It also stays to renew the kernel's lease.
     [[nodiscard]] bool is_needed() const;
 
     /// Returns how long the server may stay writable without another sign of the cluster; zero if

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/log.h"
 #include "lib/base/wait.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
@@ -14,6 +15,9 @@
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/unfinished_work.h"
+
+#include <optional>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -40,6 +44,27 @@ Outcome with_wrong_values(const ocf::Call& call, Outcome outcome)
         cat(errors.front().message, " (the default is in force)")};
 }
 
+/// A host that may have been fenced starts anew, as it would after a power cut.
+std::optional<Outcome> look_at_lease(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    auto lease = read_host_lease(resource);
+    if (lease.is_neglected(uptime_ms()) && !call.environment.is_delegated) {
+        log::warning("mmm_mond has not renewed the lease, so clients wait: starting it again");
+        log::failure(end_mond(resource, call.deadline));
+        // Only once: if Corosync is what hangs, the new daemon must get to close the writer.
+        lease = read_host_lease(resource);
+        lease.looked_ms = 0;
+        log::failure(note_host_lease(resource, lease));
+    }
+    if (lease.ended.empty()) {
+        return std::nullopt;
+    }
+    return Outcome::failure(
+        call.environment.expects_promoted() ? ExitCode::failed_promoted : ExitCode::generic,
+        cat("the server has to start anew, because ", lease.ended));
+}
+
 } // namespace
 
 ocf::Outcome monitor(const ocf::Call& call)
@@ -64,10 +89,15 @@ ocf::Outcome monitor(const ocf::Call& call)
     if (!pid) {
         if (!probe) {
             note_silence(call, settings);
+        } else if (read_host_lease(settings.resource).left(uptime_ms()).count() == 0) {
+            give_up_lease(settings.resource, settings.port, true); // no stop will follow
         }
         return Outcome::of(ExitCode::not_running);
     }
     if (!probe) {
+        if (auto failed = look_at_lease(call)) {
+            return *std::move(failed);
+        }
         start_mond(call, false);
     } else if (const auto filled = check_found_server_has_data(call); !filled) {
         // Pacemaker stops a server after this code, but not after one that blames the host.

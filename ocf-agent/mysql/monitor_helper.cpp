@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/monitor_helper.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/fd.h"
 #include "lib/base/file_passing.h"
 #include "lib/base/local_socket.h"
@@ -11,6 +12,7 @@
 #include "lib/db/connection.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/runtime/environment.h"
 
@@ -125,7 +127,8 @@ std::optional<int> ask_monitor_helper(int argc, char** argv)
         return std::nullopt;
     }
     const auto environment = ocf::read_environment(action_name, ocf::process_variables());
-    if (environment.is_probe()) {
+    // A child of mmm_mond could not restart it.
+    if (environment.is_probe() || read_host_lease(environment.resource).is_neglected(uptime_ms())) {
         return std::nullopt;
     }
     const auto helper = runs_installed_mond(environment.resource)

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/recovery/slow_stop.h"
@@ -238,6 +239,7 @@ ocf::Outcome stop(const ocf::Call& call)
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {
         log::warning(ended.error().message);
     }
+    give_up_lease(settings.resource, settings.port, false);
     log::failure(end_background_start(call.environment.resource, call.deadline));
     const auto pid = find_server(settings);
     judge_stop(call, settings, pid.has_value());
@@ -251,6 +253,7 @@ ocf::Outcome stop(const ocf::Call& call)
     if (auto ended = end_all(call, settings, pid, when_slow); !ended) {
         return ocf::Outcome::failure(std::move(ended).error().during("could not stop the server"));
     }
+    give_up_lease(settings.resource, settings.port, true);
     if (!pid) {
         look_for_defect_of_data(call, settings);
     } else if (!is_still_stopping(settings.resource)) {

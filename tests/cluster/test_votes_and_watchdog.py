@@ -111,7 +111,7 @@ class WithAVoterAndAWatchdog(TwoHosts):
         for node in self.members:
             self.shell("M1", f"pcs stonith create power-{node} fence_ipmilan ip={node} username=u password=p pcmk_host_list={node}")
         for command in ("! mmm_config diff", "mmm_config apply --yes"):
-            self.assertIn("fencing levels of M2: power-M2, then watchdog", self.shell("M1", command))
+            self.assertIn("fencing levels of M2: mmm-lease, then power-M2, then watchdog", self.shell("M1", command))
         self.assertIn("nothing to do", self.shell("M1", "mmm_config apply"))
         self.wait_for("a failover to be possible", lambda: "would work now" in self.told("M1", "mmm_control", "status")[1], 60)
         self.assertNotIn("fencing", self.run_on("M1", "mmm_control", "why"))

@@ -27,7 +27,7 @@ FOLDERS = {
     "ocf-agent/transfer/": {*AGENT, *TOOLS},
     **{f"mmm-compat/mmm_{name}/": COMMAND for name in ("control", "config", "clone", "backup", "restore", "site")},
     "snmp/": {*CORE, "lib/command/", "lib/tools/model/", "lib/tools/adapters/", "lib/tools/observe/"},
-    "stonith/": {"lib/base/", "lib/net/"},
+    "stonith/": CORE,
 }
 PURE = ("lib/model/", "lib/tools/model/")
 # What of lib/base neither waits, reads, writes nor logs.
@@ -87,7 +87,7 @@ LIBRARIES = {
     r"errmsg\.h|mysqld_error\.h": r"lib/db/.*\.cpp",
     r"libxml/": r"lib/(cluster/.*|tools/adapters/(cib_change|temporary_resources))\.cpp",
     r"crm/": r"lib/cluster/pacemaker_daemons\.cpp",
-    r"corosync/": r"lib/cluster/(process_group|quorum)\.cpp",
+    r"corosync/": r"lib/cluster/(membership|process_group|quorum)\.cpp",
     r"netlink/": r"lib/net/(.*\.cpp|netlink_parts\.h)",
     r"net-snmp/": r"snmp/.*\.cpp",
     r"openssl/": r"lib/tools/adapters/tls/.*\.cpp",

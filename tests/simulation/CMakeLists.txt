@@ -44,7 +44,9 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/agent_state.cpp PROPE
 set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTIES
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
-mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp)
+mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp
+    fenced_hosts.cpp lease_rounds.cpp)
+mmm_simulated(simulated_fencing stonith/lease lease_fence.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
 target_compile_definitions(simulated_runtime PRIVATE MMM_VERSION="${PROJECT_VERSION}" MMM_OCF_DTD="")
@@ -65,7 +67,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp start_by_hand.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
-    administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp)
+    administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp leases.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -73,7 +75,7 @@ target_include_directories(simulation BEFORE PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}
 mmm_use_common_headers(simulation)
 add_dependencies(simulation mmm_model)
 target_link_libraries(simulation PRIVATE
-    mmm_build_flags simulated_agent simulated_forecast simulated_node simulated_mond simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
+    mmm_build_flags simulated_agent simulated_forecast simulated_node simulated_mond simulated_fencing simulated_runtime simulated_adapters $<TARGET_FILE:mmm_model>)
 
 mmm_unit_test(simulation_test
     SOURCES binary_log.cpp binary_log_test.cpp gtid_set.cpp log_bytes.cpp mysql_log.cpp mysql_log_test.cpp LIBRARIES mmm_db)
@@ -97,10 +99,13 @@ foreach(server mariadb mysql)
     mmm_simulation_test(seeds.${server}-continue simulation --server ${server} --continue yes --first 1 --seeds 1000)
     mmm_simulation_test(acts.${server} simulation --server ${server} --acts 1 --first 1 --seeds 500)
     mmm_simulation_test(acts.${server}-continue simulation --server ${server} --continue yes --acts 1 --first 1 --seeds 500)
+    mmm_simulation_test(lease.${server} simulation --server ${server} --lease yes --first 1 --seeds 400)
     mmm_simulation_test(forget.${server} simulation --server ${server} --forget ${CMAKE_CURRENT_SOURCE_DIR}/refused)
 endforeach()
 mmm_simulation_test(cancel simulation --cancel yes --first 1 --seeds 1000)
 mmm_simulation_test(cancel-continue simulation --cancel yes --continue yes --first 1 --seeds 500)
+mmm_simulation_test(lease-cancel simulation --lease yes --cancel yes --first 1 --seeds 200)
+mmm_simulation_test(lease-continue simulation --lease yes --continue yes --first 1 --seeds 200)
 mmm_simulation_test(real ${CMAKE_CURRENT_SOURCE_DIR}/compare)
 mmm_simulation_test(repeatable ${CMAKE_CURRENT_SOURCE_DIR}/repeatable)
 file(GLOB histories CONFIGURE_DEPENDS found/*)

@@ -26,7 +26,7 @@ bool is_within_reach(const Host& host)
 
 bool holds_clients(const Host& host)
 {
-    return host.holds_clients_until > world().scheduler.now();
+    return host.holds_clients_until > world().scheduler.now() || world().has_lease_run_out(host);
 }
 
 } // namespace
@@ -49,6 +49,10 @@ void Clients::expect_only(std::vector<int> writes)
 void Clients::write()
 {
     auto* host = world().pacemaker.writers_address();
+    for (const auto& other : world().hosts) { // some clients stay with a fenced writer
+        host = other->is_fenced && !other->database.read_only && luck_.percent(50) ? other.get()
+                                                                                   : host;
+    }
     if (host == nullptr || !host->powered || !is_within_reach(*host) || holds_clients(*host)) {
         return;
     }
@@ -107,7 +111,7 @@ void Clients::hear_of_cancelled(int number, const Host& from)
 /// An answer that was sent arrives, unless the network is gone.
 void Clients::hear(int number, const Host& from)
 {
-    if (!is_within_reach(from)) {
+    if (!is_within_reach(from) || world().has_lease_run_out(from)) {
         return;
     }
     acknowledged_.push_back(number);

@@ -62,7 +62,7 @@ Connection::open(const Endpoint& endpoint, const Account& /*account*/, Deadline 
     const auto& here = now.here();
     auto* host = endpoint.socket.empty() ? now.host_at(endpoint.address) : &now.here();
     now.scheduler.wait(now.delay(200, 2 * millisecond));
-    if (host == nullptr || !now.reaches(here, *host)) {
+    if (host == nullptr || !now.reaches_server(here, *host)) {
         // Nobody answers, not even with a refusal.
         const auto limit = std::min(endpoint.connect_limit, deadline.remaining());
         now.scheduler.wait(limit.count() * millisecond);

@@ -23,12 +23,27 @@ constexpr std::string_view continuing = "without_replica=continue";
 constexpr std::string_view with_voter = "voters=slave1";
 constexpr std::string_view administered = "administered";
 constexpr std::string_view cancelling = "clients=cancel";
+constexpr std::string_view by_lease = "fencing=lease";
+constexpr std::string_view flushed = "leases=flushed";
 constexpr std::string_view taking_time = "commits=take_time";
 
 std::optional<std::uint64_t> number_in(std::string_view line, std::string_view name)
 {
     return line.starts_with(name) ? mmm::parse_number<std::uint64_t>(line.substr(name.size()))
                                   : std::nullopt;
+}
+
+/// One that goes on running, as a rule the writer, and half of the time without mmm_mond.
+void add_lost_host(std::vector<Fault>& faults, Chance& chance)
+{
+    const auto at = faults.front().at + chance.between(0, 8 * second);
+    const auto target = chance.percent(70) ? Target::writer : Target::slave;
+    const auto kind = chance.percent(60) ? Fault::Kind::kill_cluster : Fault::Kind::cut_network;
+    faults.push_back({at, kind, target, chance.between(3, 30) * second});
+    if (chance.percent(50)) {
+        faults.push_back({at, Fault::Kind::kill_mond, target});
+    }
+    std::ranges::stable_sort(faults, {}, &Fault::at);
 }
 
 Rules parse_rules(std::string_view line)
@@ -48,6 +63,8 @@ Rules parse_rules(std::string_view line)
     rules.is_administered = has(administered);
     rules.clients_cancel = has(cancelling);
     rules.commits_take_time = has(taking_time);
+    rules.fences_by_lease = has(by_lease);
+    rules.are_leases_flushed = has(flushed);
     return rules;
 }
 
@@ -60,7 +77,8 @@ std::string Family::to_text() const
         continues_alone ? " --continue yes" : "",
         acts > 0 ? cat(" --acts ", acts) : "",
         clients_cancel ? " --cancel yes" : "",
-        has_unseen_changes ? " --unseen yes" : "");
+        has_unseen_changes ? " --unseen yes" : "",
+        fences_by_lease ? " --lease yes" : "");
 }
 
 History History::of_seed(std::uint64_t seed, const Family& family)
@@ -69,7 +87,7 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     History history;
     // One by one, here and elsewhere: compilers differ in which argument they evaluate first.
     const bool syncs_relay_log = shared.percent(50);
-    const bool is_lossless = shared.percent(70) || family.clients_cancel;
+    const bool is_lossless = shared.percent(70) || family.clients_cancel || family.fences_by_lease;
     history.rules = Rules(is_lossless, syncs_relay_log);
     // As a rule the cluster has just got its first writer.
     const auto lasts = shared.percent(70) ? shared.between(2500 * millisecond, 4 * second)
@@ -82,6 +100,9 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     if (family.continues_alone) {
         history.rules.continue_alone(shared.percent(80));
     }
+    history.rules.fences_by_lease = family.fences_by_lease;
+    history.rules.are_leases_flushed =
+        family.fences_by_lease && !family.clients_cancel && shared.percent(30);
     Chance own(seed);
     const auto first_at = lasts + own.between(0, 100 * millisecond);
     history.rules.clients_cancel = family.clients_cancel;
@@ -97,6 +118,9 @@ History History::of_seed(std::uint64_t seed, const Family& family)
                 history.faults.begin(),
                 {first_at, Fault::Kind::stand_by, target, own.between(2, 15) * second});
         }
+    }
+    if (family.fences_by_lease) {
+        add_lost_host(history.faults, own);
     }
     history.luck = own.next();
     return history;
@@ -116,6 +140,8 @@ History History::varied(std::uint64_t seed) const
     history.rules.recovers_relay_log = rules.recovers_relay_log;
     history.rules.clients_cancel = rules.clients_cancel;
     history.rules.commits_take_time = rules.commits_take_time;
+    history.rules.fences_by_lease = rules.fences_by_lease;
+    history.rules.are_leases_flushed = rules.are_leases_flushed;
     history.rules.is_administered = rules.is_administered;
     history.rules.keeps_earlier_values = rules.keeps_earlier_values;
     // With another fault an operator may be needed.
@@ -166,6 +192,8 @@ std::string History::to_text() const
     text += rules.is_administered ? cat(" ", administered) : "";
     text += rules.clients_cancel ? cat(" ", cancelling) : "";
     text += rules.commits_take_time ? cat(" ", taking_time) : "";
+    text += rules.fences_by_lease ? cat(" ", by_lease) : "";
+    text += rules.are_leases_flushed ? cat(" ", flushed) : "";
     text += "\n";
     for (const auto& fault : faults) {
         text += fault.to_text() + "\n";

@@ -32,6 +32,7 @@ struct Family {
     /// Commits take time, and the faults are those of choose_unseen_changes() unless there are
     /// acts.
     bool has_unseen_changes = false;
+    bool fences_by_lease = false;
 
     /// The options that choose it, each behind a blank.
     [[nodiscard]] std::string to_text() const;
@@ -56,7 +57,8 @@ struct History {
 
     /// Without the luck: "durability=lossless sync_relay_log=1", of MySQL with "server=mysql" and
     /// perhaps "relay_log_recovery=1", perhaps "without_replica=continue" and "voters=slave1",
-    /// perhaps "administered", "clients=cancel" and "commits=take_time", then a fault a line.
+    /// perhaps "administered", "clients=cancel", "commits=take_time", "fencing=lease" and
+    /// "leases=flushed", then a fault a line.
     [[nodiscard]] std::string to_text() const;
 
     /// Text of to_text(), with comments behind "#" and perhaps a line "seed=4711" or "luck=4711".

@@ -69,8 +69,11 @@ struct Host {
     Time notes_fail_until = 0; ///< each write below /var/lib
     Time full_until = 0;       ///< the history and the archive cannot be written either
     Time holds_clients_until = 0;
-    Time ended_connections_at = 0; ///< those of all clients
-    Time clock_ahead = 0;          ///< of the calendar; negative: behind
+    std::optional<Time> answers_until;  ///< by its lease
+    std::vector<std::string> keeps_out; ///< the addresses of fenced hosts
+    bool is_fenced = false;             ///< by its lease, in this boot
+    Time ended_connections_at = 0;      ///< those of all clients
+    Time clock_ahead = 0;               ///< of the calendar; negative: behind
 
     [[nodiscard]] bool executor_works(Time now) const
     {

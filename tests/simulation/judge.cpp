@@ -152,7 +152,10 @@ int first_passed_by(const Database& writer, const Database& replica)
 
 bool is_open(const Host& host)
 {
-    return host.powered && host.database.listens() && !host.database.read_only;
+    // Without the kernel's help a fenced writer takes writes, and must not confirm any.
+    const bool is_cut_off =
+        world().has_lease_run_out(host) || (host.is_fenced && world().rules.are_leases_flushed);
+    return host.powered && host.database.listens() && !host.database.read_only && !is_cut_off;
 }
 
 std::string told(const Host& host, const std::string& attribute)

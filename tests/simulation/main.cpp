@@ -65,9 +65,9 @@ std::size_t digest(const std::vector<simulation::Story::Line>& story)
 using Options = std::map<std::string, std::string, std::less<>>;
 
 constexpr auto known_options = std::to_array<std::string_view>(
-    {"--acts",  "--cancel", "--continue", "--coverage", "--digests", "--failures", "--first",
-     "--for",   "--forget", "--history",  "--luck",     "--only",    "--outlines", "--seed",
-     "--seeds", "--server", "--times",    "--unseen",   "--vary",    "--whole"});
+    {"--acts", "--cancel", "--continue", "--coverage", "--digests", "--failures", "--first",
+     "--for",  "--forget", "--history",  "--lease",    "--luck",    "--only",     "--outlines",
+     "--seed", "--seeds",  "--server",   "--times",    "--unseen",  "--vary",     "--whole"});
 
 /// Each has a value.
 mmm::Result<Options> read_options(const std::vector<std::string>& arguments)
@@ -185,7 +185,8 @@ simulation::Family family_of(const Options& options)
         options.contains("--continue"),
         static_cast<unsigned>(number_of(options, "--acts", 0)),
         options.contains("--cancel"),
-        options.contains("--unseen")};
+        options.contains("--unseen"),
+        options.contains("--lease")};
 }
 
 int run_seeds(const Options& options)
@@ -231,7 +232,8 @@ int run_file(const Options& options)
                  rules.continues_alone,
                  rules.is_administered ? 1U : 0U,
                  rules.clients_cancel,
-                 rules.commits_take_time}),
+                 rules.commits_take_time,
+                 rules.fences_by_lease}),
             cat(path, ", luck of seed ", *seed));
     }
     if (const auto luck = history->found_with) {

@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "ocf-agent/mond/commit_guard.h"
+#include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
@@ -49,6 +50,7 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
           {[this] { return life_.server().has_value(); }, [this] { host_.database.crash(); }})
     , alone_(loop_, call_, settings_)
     , commit_guard_(loop_, call_, settings_)
+    , renewal_(loop_)
     , server_look_(loop_)
     , executor_look_(loop_)
     , configuration_look_(loop_)
@@ -59,6 +61,12 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
 void Mond::begin()
 {
     lease_.start();
+    if (world().rules.fences_by_lease) {
+        mmm::log::failure(renewal_.begin(
+            "mmm-lease",
+            [this](int) { mmm::mond::keep_host_lease(call_, settings_, [] { return true; }); },
+            [](const mmm::Message&) {}));
+    }
     if (settings_.continues_alone) {
         alone_.start("mmm-alone", mmm::mysql::watch_acknowledgements);
     }

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The parts of mmm_mond that reach the system, as instead/ocf-agent/mond declares them.
 #include "lib/base/clock.h"
-#include "lib/base/wait.h"
-#include "lib/cluster/process_group.h"
 #include "lib/cluster/quorum.h"
 #include "lib/node/client_hold.h"
 #include "lib/node/socket_clients.h"
@@ -129,31 +127,6 @@ bool ManagerWatch::lives() const
 // What the commit guard asks of Corosync and of nftables.
 
 namespace cluster {
-
-struct ProcessGroup::Member {};
-
-ProcessGroup::ProcessGroup(std::unique_ptr<Member> member)
-    : member_(std::move(member))
-{
-}
-
-ProcessGroup::ProcessGroup(ProcessGroup&&) noexcept = default;
-ProcessGroup::~ProcessGroup() = default;
-
-Result<ProcessGroup> ProcessGroup::join(const std::string& /*name*/)
-{
-    return ProcessGroup(nullptr);
-}
-
-Result<bool> ProcessGroup::passes_messages(Deadline deadline)
-{
-    if (!world().here().runs_cluster) {
-        return Error{Errc::unreachable, "Corosync does not run"};
-    }
-    return wait_for(deadline, std::chrono::milliseconds(50), [] {
-        return world().pacemaker.hears_all_members();
-    });
-}
 
 Quorum::Quorum(Quorum&& other) noexcept = default;
 Quorum::~Quorum() = default;

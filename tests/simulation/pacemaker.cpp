@@ -180,6 +180,29 @@ bool Pacemaker::has_stopped_all() const
            });
 }
 
+mmm::model::ClusterStatus Pacemaker::status() const
+{
+    using mmm::model::InstanceRole;
+    mmm::model::ClusterStatus status;
+    for (const auto& instance : instances_) {
+        auto& node = status.nodes.emplace_back();
+        node.name = instance.host->name;
+        node.online = instance.is_member;
+        node.unclean = instance.is_unclean;
+        node.id = node_id(*instance.host);
+        node.is_expected = instance.role != Role::unknown;
+        if (instance.role == Role::started || instance.role == Role::promoted ||
+            (instance.is_busy && !is_down(*instance.host))) {
+            auto& active = status.instances.emplace_back();
+            active.id = world().rules.resource;
+            active.role =
+                instance.role == Role::promoted ? InstanceRole::promoted : InstanceRole::unpromoted;
+            active.nodes = {node.name};
+        }
+    }
+    return status;
+}
+
 // Who belongs to the cluster
 
 void Pacemaker::notice(Host& host)
@@ -643,14 +666,30 @@ void Pacemaker::notify(
 
 void Pacemaker::fence(Instance& instance)
 {
-    const auto device_is_away = std::max<Time>(instance.host->unfenced_until - scheduler_.now(), 0);
-    scheduler_.wait(device_is_away + world().delay(500 * millisecond, 3 * second));
+    auto& host = *instance.host;
+    const bool is_by_lease = world().rules.fences_by_lease && !instance.is_member &&
+                             coordinator_ != nullptr &&
+                             try_lease(*instance_of(*coordinator_).host, host);
+    if (!is_by_lease) {
+        const auto device_is_away = std::max<Time>(host.unfenced_until - scheduler_.now(), 0);
+        scheduler_.wait(device_is_away + world().delay(500 * millisecond, 3 * second));
+    }
     if (!instance.is_unclean) {
         return; // it has come back by itself
     }
-    world().story.tell("cluster", cat(instance.host->name, " is fenced"));
-    world().outline.fenced(*instance.host);
-    world().power_off(*instance.host);
+    world().story.tell("cluster", cat(host.name, " is fenced", is_by_lease ? " by its lease" : ""));
+    world().outline.fenced(host);
+    if (is_by_lease) {
+        host.is_fenced = host.powered && host.boot == instance.lost_boot;
+        scheduler_.after(
+            world().chance.between(second, 30 * second), [&host, boot = instance.lost_boot] {
+                if (host.boot == boot) {
+                    world().power_off(host); // a simulated node returns only by a boot
+                }
+            });
+    } else {
+        world().power_off(host);
+    }
     instance.is_unclean = false;
     instance.role = Role::stopped;
     instance.has_failed = false;

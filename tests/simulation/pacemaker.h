@@ -5,6 +5,7 @@
 // has them (Pacemaker Explained, "Clone Resource Agent Requirements", "Notifications").
 #pragma once
 
+#include "lib/model/cluster/cluster_view.h"
 #include "tests/simulation/scheduler.h"
 
 #include <chrono>
@@ -71,6 +72,8 @@ public:
     /// It is fenced.
     [[nodiscard]] bool is_down(const Host& host) const;
     [[nodiscard]] bool has_stopped_all() const;
+    /// Nodes and instances, as crm_mon shows them.
+    [[nodiscard]] mmm::model::ClusterStatus status() const;
 
     /// None during an election.
     [[nodiscard]] const Host* coordinator() const { return coordinator_; }

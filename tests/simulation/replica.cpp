@@ -169,7 +169,7 @@ void Replica::connect_soon(Time delay)
 void Replica::connect()
 {
     auto* host = world().host_at(address_);
-    if (host == nullptr || !world().reaches(database().host(), *host) ||
+    if (host == nullptr || !world().reaches_server(database().host(), *host) ||
         !host->database.listens()) {
         receiver_error_ = {cannot_connect, cat("error connecting to master at ", address_)};
         connect_soon(retry_interval);
@@ -216,7 +216,7 @@ void Replica::source_ended(const Database& source)
     if (source_ != &source || receiver_ != Receiver::running) {
         return;
     }
-    if (!world().reaches(database().host(), source.host())) {
+    if (!world().reaches_server(database().host(), source.host())) {
         fetch_soon(); // nobody tells it: it waits in silence
         return;
     }
@@ -242,14 +242,14 @@ void Replica::fetch_soon()
 
 void Replica::fetch()
 {
-    if (!world().reaches(database().host(), source_->host())) {
+    if (!world().reaches_server(database().host(), source_->host())) {
         fetches_ = true;
         world().scheduler.after(net_timeout, [this, runs = receiver_runs_] {
             if (runs != receiver_runs_ || receiver_ != Receiver::running) {
                 return;
             }
             fetches_ = false;
-            if (world().reaches(database().host(), source_->host())) {
+            if (world().reaches_server(database().host(), source_->host())) {
                 fetch_soon();
             } else {
                 receiver_ = Receiver::connecting;
@@ -283,7 +283,8 @@ void Replica::acknowledge()
     world().scheduler.after(
         World::delay(database().host().luck, 100, 2 * millisecond),
         [source = source_, life = source_life_, end = sent_, this] {
-            if (source->life() == life && world().reaches(database().host(), source->host())) {
+            if (source->life() == life &&
+                world().reaches_server(database().host(), source->host())) {
                 source->acknowledged_up_to(end);
             }
         });

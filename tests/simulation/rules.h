@@ -48,6 +48,10 @@ struct Rules {
     /// Each commit becomes visible a while after its acknowledgement. Otherwise only a slow one
     /// does, which saves an event for each commit on each host.
     bool commits_take_time = false;
+    /// A lost host is fenced by its lease where that works, and goes on running for a while.
+    bool fences_by_lease = false;
+    /// No kernel enforces a lease, so only the other hosts keep a fenced writer from committing.
+    bool are_leases_flushed = false;
     /// The acts of administrator.h are among the faults, so the cluster may need a person in the
     /// end.
     bool is_administered = false;

@@ -108,7 +108,7 @@ const Statement* find(std::span<const Statement> statements, std::string_view sq
 bool Session::is_alive() const
 {
     return database->listens() && database->life() == life &&
-           world().reaches(*from, database->host());
+           world().reaches_server(*from, database->host());
 }
 
 Rows run_statement(Session& session, const std::string& sql)

@@ -3,6 +3,7 @@
 #include "tests/simulation/world.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
 #include "ocf-agent/mysql/actions.h"
 #include "tests/simulation/mond.h"
 
@@ -223,6 +224,21 @@ bool World::reaches(const Host& from, const Host& to) const
     return from.powered && to.powered && (&from == &to || (from.connected && to.connected));
 }
 
+bool World::has_lease_run_out(const Host& host) const
+{
+    return !rules.are_leases_flushed && host.answers_until &&
+           *host.answers_until <= scheduler.now();
+}
+
+bool World::reaches_server(const Host& from, const Host& to) const
+{
+    return reaches(from, to) &&
+           (&from == &to ||
+            (!has_lease_run_out(from) && !has_lease_run_out(to) &&
+             !mmm::contains(to.keeps_out, from.address) &&
+             (rules.are_leases_flushed || !mmm::contains(from.keeps_out, to.address))));
+}
+
 int World::perform(const std::string& action, const MetaVariables& variables)
 {
     auto changed = action_of_name(action);
@@ -300,6 +316,9 @@ void World::power_on(Host& host)
     host.runs_cluster = true;
     host.frozen_until = 0;
     host.holds_clients_until = 0;
+    host.answers_until.reset();
+    host.keeps_out.clear();
+    host.is_fenced = false;
     host.booted_at = scheduler.now();
     ++host.boot;
     story.tell(host.name, "boots");
@@ -329,7 +348,6 @@ void World::configuration_changed() const
     }
 }
 
-/// Connections find out by themselves.
 void World::network_changed()
 {
     for (const auto& source : hosts) {

@@ -12,6 +12,7 @@
 #include "tests/simulation/faults.h"
 #include "tests/simulation/host.h"
 #include "tests/simulation/judge.h"
+#include "tests/simulation/leases.h"
 #include "tests/simulation/outline.h"
 #include "tests/simulation/pacemaker.h"
 #include "tests/simulation/rules.h"
@@ -64,6 +65,7 @@ public:
     Outline outline;
     Administrator administrator;
     EarlierValues earlier_values;
+    std::vector<std::weak_ptr<Listener>> listeners;
 
     /// The whole name of one of the resource's attributes.
     [[nodiscard]] std::string attribute(mmm::model::Stored what) const
@@ -84,6 +86,12 @@ public:
     [[nodiscard]] Host& here() const;
     [[nodiscard]] Host* host_at(std::string_view address) const;
     [[nodiscard]] bool reaches(const Host& from, const Host& to) const;
+
+    /// The same for the hosts' servers, which their kernels may cut off.
+    [[nodiscard]] bool reaches_server(const Host& from, const Host& to) const;
+    [[nodiscard]] bool has_lease_run_out(const Host& host) const;
+    /// Connections find out by themselves.
+    void network_changed();
 
     [[nodiscard]] bool only_votes(const Host& host) const
     {
@@ -129,7 +137,6 @@ private:
     bool runs_until_writer(Time limit);
     void end_with_operator(Time limit);
     void power_on(Host& host);
-    void network_changed();
 
     int last_pid_ = 1000;
 };

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/fence_devices.h"
+#include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/cluster/watchdog.h"
 
 #include <algorithm>
@@ -43,7 +44,9 @@ FencingWays ways_to_fence(const ClusterView& view, const std::string& node)
     ways.has_watchdog &= !has_levels || contains(levels.back().devices, watchdog_device);
     std::map<std::string, const ResourceDefinition*> fit;
     for (const auto& device : configuration.resources) {
-        if (is_fence_device(device) && covers(view, device, node) != false) {
+        const bool is_useless =
+            is_lease_device(device) && !obstacle_to_lease(configuration).empty();
+        if (is_fence_device(device) && !is_useless && covers(view, device, node) != false) {
             fit[device.id] = &device;
         } else if (device.agent == "stonith:fence_watchdog") {
             ways.has_watchdog = false;
@@ -93,6 +96,14 @@ void add_ways(
         words.emplace_back(watchdog_device);
     }
     fencing.ways[node] = join(words, " or else ");
+    const auto is_lease = [](const auto& level) { return is_lease_device(*level.front()); };
+    const bool has_order = !levels_of(view.configuration, node).empty() || words.size() == 1;
+    if (has_order && !ways.levels.empty() && is_lease(ways.levels.front())) {
+        fencing.by_lease.push_back(node);
+        if (words.size() == 1) {
+            fencing.only_by_lease.push_back(node);
+        }
+    }
     if (words.empty()) {
         fencing.uncovered.push_back(node);
     } else if (!is_checked) {

@@ -20,7 +20,9 @@ struct ClusterFencing {
     std::vector<std::string> on_own_power = {}; ///< hosts that only their own controller can fence
     /// By host: a device of that host whose one machine also stands for another host.
     NameValues misdirected = {};
-    NameValues ways = {}; ///< by host: " power-M1, then watchdog"
+    NameValues ways = {};                        ///< by host: "power-M1 or else watchdog"
+    std::vector<std::string> by_lease = {};      ///< hosts for which the lease is tried first
+    std::vector<std::string> only_by_lease = {}; ///< those of them that have nothing behind it
 
     [[nodiscard]] bool works() const
     {

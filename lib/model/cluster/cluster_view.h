@@ -30,9 +30,11 @@ struct ClusterNode {
     bool online = false;
     bool standby = false;
     bool maintenance = false;
-    bool pending = false;  ///< Corosync sees it, Pacemaker has not joined yet
-    bool unclean = false;  ///< lost and not fenced yet: nobody knows what runs there
-    NameValues attributes; ///< transient and permanent ones
+    bool pending = false;     ///< Corosync sees it, Pacemaker has not joined yet
+    bool unclean = false;     ///< lost and not fenced yet: nobody knows what runs there
+    NameValues attributes;    ///< transient and permanent ones
+    std::uint32_t id = 0;     ///< Corosync's
+    bool is_expected = false; ///< it has joined since the cluster started, and has not been stopped
 };
 
 /// The role of a resource instance, named as in Pacemaker 2.1 and 3.0.
@@ -210,6 +212,7 @@ struct FencingLevel {
     std::string pattern = {};
     std::string attribute = {};
     std::string value = {};
+    std::string id = {};
 };
 
 struct ClusterConfiguration {

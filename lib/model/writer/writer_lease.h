@@ -47,6 +47,9 @@ public:
     /// Pacemaker acted on this host at `at_ms`, or answered a request sent at that time.
     void manager_seen(std::int64_t at_ms);
 
+    /// The other hosts may have fenced this one.
+    void end(const std::string& why) { ended_ = ended_.empty() ? why : ended_; }
+
     /// A verdict of "close" is final. A late sign of life, as after the host was suspended, proves
     /// nothing about the time before it.
     LeaseVerdict judge(std::int64_t now_ms);

@@ -23,6 +23,7 @@
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/memory/events.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
@@ -343,11 +344,31 @@ observe_before_following(const ocf::Call& call, const Settings& settings, db::Se
     return self;
 }
 
+/// A writer that was fenced by its lease may still run, and must get no acknowledgement.
+Result<>
+check_not_fenced(const ocf::Call& call, const Settings& settings, const std::string& writer)
+{
+    const auto fenced = read_fenced_hosts(settings.resource);
+    RETURN_IF_ERROR(fenced);
+    if (!fenced->contains(writer)) {
+        return {};
+    }
+    const auto last = TermStore(settings).read_last(call.deadline.within(tool_budget));
+    RETURN_IF_ERROR(last);
+    if (model::name_of_term(*last) != fenced->at(writer).term) {
+        return {};
+    }
+    return Error{
+        Errc::refused,
+        cat(writer, " was fenced: nobody replicates from it until it is promoted again")};
+}
+
 } // namespace
 
 Result<> follow_writer(
     const ocf::Call& call, const Settings& settings, db::Server& server, const std::string& writer)
 {
+    RETURN_IF_ERROR(check_not_fenced(call, settings, writer));
     auto first_look = observe_before_following(call, settings, server);
     RETURN_IF_ERROR(first_look);
     auto& self = *first_look;

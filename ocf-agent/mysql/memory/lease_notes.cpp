@@ -4,10 +4,14 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/field_table.h"
+#include "lib/base/file_lock.h"
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
+#include "lib/node/client_hold.h"
+#include "ocf-agent/mysql/server/budgets.h"
 
 #include <unistd.h>
 
@@ -20,6 +24,21 @@ std::string value_in(const std::string& path, const std::string& name)
     const auto values = read_state_file(path);
     const auto found = values.find(name);
     return found == values.end() ? "" : found->second;
+}
+
+void fields_of_lease(auto& table, auto& lease)
+{
+    table.field("until_ms", lease.until_ms);
+    table.field("looked_ms", lease.looked_ms);
+    table.field("ring", lease.ring);
+    table.field_if_set("ended", lease.ended);
+}
+
+void fields_of_fenced(auto& table, auto& host)
+{
+    table.field("node", host.node);
+    table.field("address", host.address);
+    table.field("term", host.term);
 }
 
 } // namespace
@@ -63,6 +82,63 @@ std::int64_t lease_end_ms(const std::string& resource)
 void forget_lease_end(const std::string& resource)
 {
     ::unlink(model::stored_path("mysql-R.closed", resource).c_str());
+}
+
+model::HostLease read_host_lease(const std::string& resource)
+{
+    const auto values = read_state_file(model::stored_path("mysql-R.lease", resource));
+    FieldReader reader(values);
+    model::HostLease lease;
+    fields_of_lease(reader, lease);
+    return lease;
+}
+
+Result<> note_host_lease(const std::string& resource, const model::HostLease& lease)
+{
+    FieldWriter writer;
+    fields_of_lease(writer, lease);
+    return write_state_file(model::stored_path("mysql-R.lease", resource), writer.values());
+}
+
+Result<model::FencedHosts> read_fenced_hosts(const std::string& resource)
+{
+    const auto values = load_state_file(model::stored_path("mysql-R.fenced", resource));
+    RETURN_IF_ERROR(values);
+    model::FencedHosts hosts;
+    for (const auto& [name, line] : *values) {
+        FieldReader reader(line);
+        fields_of_fenced(reader, hosts[name]);
+    }
+    return hosts;
+}
+
+Result<> change_fenced_hosts(
+    const std::string& resource,
+    Lasting lasting,
+    const std::function<void(model::FencedHosts&)>& change)
+{
+    const auto lock = FileLock::take(
+        model::lock_or_socket(resource, ".fenced-lock"), Deadline::after(model::renewal_interval));
+    auto hosts = lock ? read_fenced_hosts(resource) : lock.error();
+    RETURN_IF_ERROR(hosts);
+    change(*hosts);
+    StateValues values;
+    for (const auto& [name, host] : *hosts) {
+        FieldWriter writer;
+        fields_of_fenced(writer, host);
+        values[name] = writer.line();
+    }
+    return write_state_file(model::stored_path("mysql-R.fenced", resource), values, lasting);
+}
+
+void give_up_lease(const std::string& resource, unsigned port, bool has_server_stopped)
+{
+    const auto lease = read_host_lease(resource);
+    const bool has_run_out = lease.left(uptime_ms()).count() == 0;
+    if (lease.is_held() && (has_server_stopped || !has_run_out)) {
+        const auto removed = remove_lease_rules(port, has_run_out, Deadline::after(tool_budget));
+        log::failure(removed ? note_host_lease(resource, {}) : removed);
+    }
 }
 
 } // namespace mmm::mysql

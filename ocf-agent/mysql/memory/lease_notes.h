@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// What the agent's actions and the monitoring daemon share about the writer's lease, in files below
-// /run.
+// What the agent's actions and the monitoring daemon share about the lease, in files.
 #pragma once
 
+#include "lib/base/replace_file.h"
 #include "lib/base/result.h"
+#include "lib/model/writer/host_lease.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 namespace mmm::mysql {
@@ -28,5 +30,22 @@ std::string lease_end(const std::string& resource);
 std::int64_t lease_end_ms(const std::string& resource);
 
 void forget_lease_end(const std::string& resource);
+
+model::HostLease read_host_lease(const std::string& resource);
+
+Result<> note_host_lease(const std::string& resource, const model::HostLease& lease);
+
+/// Errors: the file is there, and cannot be read.
+Result<model::FencedHosts> read_fenced_hosts(const std::string& resource);
+
+/// Errors: the file cannot be read or written, or another process changes it for too long.
+Result<> change_fenced_hosts(
+    const std::string& resource,
+    Lasting lasting,
+    const std::function<void(model::FencedHosts&)>& change);
+
+/// Lets the server on that port answer without a lease. One that has run out is given up only when
+/// the server has stopped, because the host may have been fenced.
+void give_up_lease(const std::string& resource, unsigned port, bool has_server_stopped);
 
 } // namespace mmm::mysql

@@ -33,7 +33,7 @@ protected:
     {
         auto hosts = three_hosts();
         hosts.slaves.push_back({"slave2", "192.168.0.68"});
-        text = description_text(hosts, {"a", "r", "c"});
+        text = cat("fence_by_lease no\n", description_text(hosts, {"a", "r", "c"}));
         status.quorate = true;
         host.files = {
             {corosync_path, "totem {\n cluster_name: mmm\n}\n"},
@@ -168,9 +168,10 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
 
 TEST_F(AChangedSetting, IsCarriedOutOrRefusedWithTheSteps)
 {
-    // The first three mean nothing to a cluster, and the others are for hosts that join later.
+    // The first three mean nothing to a cluster, and the next two are for hosts that join later.
+    // The last is carried out by Pacemaker's tools (votes_and_balancers_test.cpp).
     const auto without_effect =
-        split("this monitor->ip host->peer cluster_password first_server_id");
+        split("this monitor->ip host->peer cluster_password first_server_id fence_by_lease");
     for (const auto& row : model::mmm_directives()) {
         const auto name = model::mmm_entry_name(row.section, "", row.name);
         if (!row.taken_over || contains(without_effect, name)) {

@@ -455,8 +455,21 @@ TEST_F(TheProgram, AsksBeforeItAppliesAnything)
     EXPECT_EQ(cluster.changes, 2);
 }
 
+TEST_F(TheProgram, LetsThreeHostsWithoutADeviceFenceByTheLease)
+{
+    const auto outcome = run_on("apply --yes");
+
+    EXPECT_EQ(outcome.exit_status, exit_done);
+    EXPECT_THAT(outcome.text, HasSubstr("+ fencing device mmm-lease"));
+    EXPECT_THAT(host.ran, Contains(testing::Key(HasSubstr("type='fence_mmm_lease'"))));
+}
+
 TEST_F(TheProgram, AppliesNothingWithoutFencingUnlessTold)
 {
+    const std::string end = "</resources>";
+    cluster.cib.insert(
+        cluster.cib.find(end),
+        R"(<primitive id="share" class="ocf" provider="heartbeat" type="Filesystem"/>)");
     const auto refused = run_on("apply --yes");
 
     EXPECT_EQ(refused.exit_status, exit_failed);

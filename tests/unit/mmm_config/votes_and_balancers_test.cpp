@@ -189,6 +189,56 @@ protected:
     FakeHost host;
 };
 
+std::vector<std::string>
+fencing_steps(const Wanted& wanted, const model::ClusterDescription& current)
+{
+    HostChange change;
+    plan_fencing(wanted.config, current, false, change);
+    std::erase_if(
+        change.lines, [](const std::string& line) { return line.starts_with("+ setting"); });
+    return change.lines;
+}
+
+TEST_F(AWatchdog, StandsBehindTheLeaseAndTheDevicesAlsoInLevelsOfAnEarlierVersion)
+{
+    current.resources = {{"ipmi", "stonith:fence_ipmilan", {{"pcmk_host_list", "M1 M2"}}}};
+    current.fencing_levels = {
+        {.index = 1, .devices = {"ipmi"}, .node = "M1", .id = "mmm-level-M1-1"},
+        {.index = 2, .devices = {"watchdog"}, .node = "M1", .id = "mmm-level-M1-2"},
+        {.index = 1, .devices = {"ipmi"}, .node = "M2", .id = "of-the-site"}};
+    EXPECT_THAT(
+        fencing_steps(wanted, current),
+        ElementsAre(
+            HasSubstr("+ fencing device mmm-lease"),
+            "+ fencing levels of M1: mmm-lease, then ipmi, then watchdog",
+            "+ fencing levels of s: mmm-lease, then watchdog"));
+}
+
+TEST(TheLease, IsAddedToPowerDevicesOnlyOnRequestAndNeverWithoutAThirdNode)
+{
+    const auto with_line = [](const std::string& line) {
+        const auto command = parse_command_line(
+            split("new --masters M1=10.0.0.1,M2=10.0.0.2 --slaves s=10.0.0.3"), "1");
+        return wanted_by(cat(
+            line,
+            "\n",
+            description_text(std::get<CreateDescription>(*command).cluster, {"a", "r", "secret"})));
+    };
+    model::ClusterDescription current;
+    EXPECT_THAT(fencing_steps(described("--quorum-device q=10.0.0.9"), current), IsEmpty());
+    EXPECT_THAT(
+        fencing_steps(described("--voter v=10.0.0.9 --durability available"), current), IsEmpty());
+    current.resources = {{"ipmi", "stonith:fence_ipmilan"}};
+    EXPECT_THAT(fencing_steps(with_line(""), current), IsEmpty());
+    EXPECT_THAT(
+        fencing_steps(with_line("fence_by_lease yes"), current),
+        Contains("+ fencing levels of s: mmm-lease, then ipmi"));
+    current.resources.push_back({"mmm-lease", "stonith:fence_mmm_lease"});
+    EXPECT_THAT(
+        fencing_steps(with_line("fence_by_lease no"), current),
+        ElementsAre("- fencing device mmm-lease"));
+}
+
 TEST_F(AWatchdog, NeedsSbdAndItsDevice)
 {
     EXPECT_THAT(

@@ -36,7 +36,7 @@ mmm_unit_test(model_notes_test
     SOURCES notes/host_notes_test.cpp notes/power_loss_test.cpp notes/own_data_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_writer_test
-    SOURCES writer/backlog_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
+    SOURCES writer/backlog_test.cpp writer/host_lease_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
         writer/transaction_drain_test.cpp writer/cut_off_writer_test.cpp
         writer/alone_test.cpp writer/semi_sync_change_test.cpp
     LIBRARIES mmm_model)
@@ -52,5 +52,5 @@ mmm_unit_test(model_promotion_test
         promotion/proof_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_cluster_test
-    SOURCES cluster/cluster_fencing_test.cpp cluster/host_list_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp
+    SOURCES cluster/cluster_fencing_test.cpp cluster/host_list_test.cpp cluster/lease_fencing_test.cpp cluster/mmm_view_test.cpp cluster/setting_advice_test.cpp
     LIBRARIES mmm_model)

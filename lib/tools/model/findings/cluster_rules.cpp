@@ -3,6 +3,7 @@
 // Quorum, fencing, maintenance and settings: what concerns the cluster as a whole.
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/fence_devices.h"
+#include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/cluster/setting_advice.h"
 #include "lib/model/cluster/watchdog.h"
 #include "lib/tools/model/control/left_behind.h"
@@ -96,8 +97,10 @@ void check_lost_nodes(Review& at)
                         " is lost and not fenced yet",
                         contains(fencing.failed, node.name) ? " (the last attempt failed)" : "",
                         ": its roles do not fail over until the node is known to be off"),
-                    cat("check the fencing device (pcs stonith history show ",
-                        node.name,
+                    cat(contains(fencing.only_by_lease, node.name)
+                            ? "see why its lease is not enough (grep fence_mmm_lease "
+                              "/var/log/pacemaker/pacemaker.log"
+                            : cat("check the fencing device (pcs stonith history show ", node.name),
                         "), or power the node off by hand and then: pcs stonith confirm ",
                         node.name)})
                 .host = node.name;
@@ -145,8 +148,17 @@ void check_fencing_set_up(Review& at)
             .shown = fact;
         return;
     }
+    const auto& configuration = at.view.configuration;
+    if (const auto why = obstacle_to_lease(configuration);
+        !why.empty() && std::ranges::any_of(configuration.resources, is_lease_device)) {
+        at.add(
+            {"cluster",
+             cat("a lost host cannot be fenced by its lease, because ", why),
+             "change that, or give each host a fencing device, and apply \"fence_by_lease no\""});
+        return;
+    }
     for (const auto& host : fencing.uncovered) {
-        const bool has_levels = !levels_of(at.view.configuration, host).empty();
+        const bool has_levels = !levels_of(configuration, host).empty();
         at.add({"cluster",
                 cat(has_levels ? "no fencing level has devices that can switch off "
                                : "no fencing device covers ",

@@ -3,7 +3,9 @@
 // About how long a takeover leaves clients without writes.
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/watchdog.h"
+#include "lib/model/writer/host_lease.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/forecast/loss_case.h"
@@ -41,6 +43,12 @@ void add_fencing_time(const LossCase& at, TimeAway& away)
 {
     const auto& configuration = at.now.cluster.configuration;
     const auto& properties = configuration.properties;
+    const auto by_lease = view_fencing(at.now.cluster).by_lease;
+    if (std::ranges::all_of(
+            at.forecast.lost, [&](const auto& host) { return contains(by_lease, host); })) {
+        add_time(away, host_lease_for({}), "more until the lost host's lease has run out");
+        return;
+    }
     bool has_device = false;
     std::chrono::seconds delay{0};
     for (const auto& device : configuration.resources) {

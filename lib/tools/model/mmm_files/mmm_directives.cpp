@@ -312,6 +312,15 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "fence_by_lease",
+        .type = choice,
+        .choices = "yes no",
+        .here = "whether a lost host is fenced without a power switch; without this line where "
+                "there is a watchdog, or no fencing device",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "watchdog",
         .here = "the device by which sbd resets a host",
         .taken_over = true,

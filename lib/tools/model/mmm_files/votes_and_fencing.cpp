@@ -49,6 +49,11 @@ bool has_quorum_device(const MmmConfig& config)
     return config.top.given(directive_of(VoteKind::quorum_device));
 }
 
+std::string fault_of_lease_fencing(const MmmConfig& config)
+{
+    return config.top.text("fence_by_lease") == "yes" ? why_no_lease_fencing(config) : "";
+}
+
 bool is_taken(const MmmConfig& config, const ThirdVote& vote)
 {
     const auto is_its = [address = net::parse_ip_address(vote.address)](const std::string& text) {
@@ -180,6 +185,19 @@ std::optional<WatchdogWish> watchdog_of(const MmmConfig& config)
     return WatchdogWish{config.top.text("watchdog"), given ? std::chrono::seconds(*given) : usual};
 }
 
+std::string why_no_lease_fencing(const MmmConfig& config)
+{
+    if (nodes_of(config).size() < 3) {
+        return "fencing by the lease needs three nodes; add a slave or a voter";
+    }
+    if (config.top.given("durability") && config.top.text("durability") != "lossless") {
+        return "fencing by the lease needs \"durability lossless\"";
+    }
+    return config.top.given("lease") && parse_interval(config.top.text("lease")) == 0
+               ? "fencing by the lease needs a lease; remove the line \"lease 0\""
+               : "";
+}
+
 std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config)
 {
     std::vector<std::string> faults;
@@ -194,6 +212,7 @@ std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config)
         check(directive_of(kind), [kind](const auto& all) { return fault_of_vote(all, kind); });
     }
     check("max_silence", fault_of_silence);
+    check("fence_by_lease", fault_of_lease_fencing);
     check("watchdog", fault_of_watchdog);
     check("watchdog_timeout", fault_of_watchdog_timeout);
     return faults;

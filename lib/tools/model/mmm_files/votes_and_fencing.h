@@ -50,6 +50,9 @@ struct WatchdogWish {
 
 std::optional<WatchdogWish> watchdog_of(const MmmConfig& config);
 
+/// Empty if the description allows fencing by the lease.
+std::string why_no_lease_fencing(const MmmConfig& config);
+
 std::vector<std::string> vote_and_fencing_faults(const MmmConfig& config);
 
 } // namespace mmm::model

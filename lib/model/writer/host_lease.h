@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// The part of the lease that the kernel enforces: a host's server and floating addresses answer
+// only while mmm_mond renews it. The other hosts hear each renewal, so they know when the lease of
+// a lost host has run out (docs/safety.md). Pure.
+#pragma once
+
+#include "lib/model/term/writer_record.h"
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace mmm::model {
+
+constexpr std::chrono::milliseconds renewal_interval{250};
+
+/// No renewal passes while Corosync waits for another host, for `notice`. The lease outlasts that.
+constexpr std::chrono::milliseconds host_lease_for(std::chrono::milliseconds notice)
+{
+    return notice + 2 * renewal_interval;
+}
+
+/// What Corosync reports to this node. The lists have its node ids; a node that has been in another
+/// partition meanwhile has both left and joined.
+struct MembershipChange {
+    std::uint64_t ring = 0;
+    std::vector<std::uint32_t> members;
+    std::vector<std::uint32_t> joined = {};
+    std::vector<std::uint32_t> left = {};
+    std::optional<bool> quorate = std::nullopt; ///< reported apart from the lists
+};
+
+/// Times are milliseconds of the host's uptime.
+struct HostLease {
+    std::int64_t until_ms = 0;  ///< 0 if the host has no lease, and its server answers without one
+    std::int64_t looked_ms = 0; ///< mmm_mond's last try; 0 after it was restarted for a neglect
+    std::uint64_t ring = 0;     ///< Corosync's membership at that time
+    /// Why the others may have fenced this host. The lease is then never renewed.
+    std::string ended = {};
+
+    [[nodiscard]] bool is_held() const { return until_ms != 0; }
+
+    [[nodiscard]] std::chrono::milliseconds left(std::int64_t now_ms) const;
+
+    /// All members have passed on a renewal that was sent at `asked_ms`.
+    void renew(std::int64_t asked_ms, std::chrono::milliseconds length);
+
+    /// `is_first`: the first report to a new process, which has missed earlier changes.
+    void notice(const MembershipChange& change, bool is_first, std::int64_t now_ms);
+
+    void end(std::string_view why);
+
+    /// True if the lease has run out because the renewing process hangs.
+    [[nodiscard]] bool is_neglected(std::int64_t now_ms) const;
+};
+
+/// What a host knows of the other hosts' leases.
+class HeardLeases {
+public:
+    /// A `length` of zero says that the node is about to serve without a lease.
+    void hear(std::uint32_t node, std::chrono::milliseconds length, std::int64_t at_ms);
+
+    void notice(const MembershipChange& change, std::int64_t now_ms);
+
+    /// How long a lost node may still answer. Nothing unless it had a lease when it was lost.
+    [[nodiscard]] std::optional<std::chrono::milliseconds>
+    left_of(std::uint32_t node, std::int64_t now_ms) const;
+
+private:
+    std::map<std::uint32_t, std::int64_t> until_ms_;
+};
+
+/// A host that this one has stopped replicating with.
+struct FencedHost {
+    std::uint32_t node = 0;
+    /// No packets pass between the two servers. Empty once the host is a member again.
+    std::string address;
+    /// name_of_term() of the last term. While that is the last one, nobody follows this host.
+    std::string term;
+
+    bool operator==(const FencedHost&) const = default;
+};
+
+using FencedHosts = std::map<std::string, FencedHost>;
+
+/// Numbers alone begin anew after a restore.
+std::string name_of_term(const std::optional<WriterRecord>& term);
+
+/// Between the hosts' daemons, and from and to the fence agent.
+struct LeaseMessage {
+    enum class Kind {
+        renewal,  ///< of the sender's own lease, for `time_ms`
+        question, ///< how long does the lease of `host` last?
+        order,    ///< stop replicating with `host`
+        answer    ///< to one of the last two, from `host`
+    };
+
+    Kind kind = Kind::renewal;
+    std::string host;
+    /// In an answer: what is left of the lease; nothing if the sender knows of none.
+    std::optional<std::int64_t> time_ms = std::nullopt;
+    std::uint32_t node = 0;   ///< of the host that is to be fenced
+    std::string request = {}; ///< an answer repeats it
+    std::string term = {};
+    std::string refusal = {};
+
+    [[nodiscard]] std::string to_text() const;
+
+    /// Nothing for a kind that a later version has added.
+    static std::optional<LeaseMessage> parse(std::string_view text);
+
+    bool operator==(const LeaseMessage&) const = default;
+};
+
+/// The name of the process group in which they are sent.
+std::string lease_group(std::string_view resource);
+
+} // namespace mmm::model

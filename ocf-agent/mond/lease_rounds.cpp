@@ -1,0 +1,273 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "ocf-agent/mond/lease_rounds.h"
+
+#include "lib/base/cat.h"
+#include "lib/base/clock.h"
+#include "lib/base/log.h"
+#include "lib/base/wait.h"
+#include "lib/cluster/corosync_times.h"
+#include "lib/cluster/membership.h"
+#include "lib/cluster/process_group.h"
+#include "lib/node/client_hold.h"
+#include "ocf-agent/mond/fenced_hosts.h"
+#include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/server/server_process.h"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace mmm::mond {
+
+namespace {
+
+using model::LeaseMessage;
+
+/// Corosync refuses messages for a moment at each change of its members.
+constexpr std::chrono::milliseconds pause_while_corosync_is_busy{20};
+/// `mmm_config apply` changes Corosync's times while it runs.
+constexpr std::chrono::seconds timing_interval{10};
+/// Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the server is
+/// gone.
+constexpr std::chrono::seconds time_for_a_stop{20};
+
+class LeaseRounds {
+public:
+    LeaseRounds(const ocf::Call& call, const mysql::Settings& settings)
+        : call_(call)
+        , settings_(settings)
+        , lease_(mysql::read_host_lease(settings.resource))
+        , fenced_(call, settings)
+    {
+    }
+
+    void go_round(bool is_wanted)
+    {
+        const auto next = Deadline::after(model::renewal_interval);
+        const auto done = connect() ? talk(is_wanted, next) : Result<>();
+        if (!done) {
+            lease_.end("Corosync has ended");
+            group_.reset();
+            membership_.reset();
+            is_quorate_ = false;
+        }
+        if (!group_) {
+            enforce();
+            pause_for(next.remaining());
+        }
+    }
+
+private:
+    bool connect()
+    {
+        if (!group_) {
+            auto membership = cluster::Membership::follow();
+            auto group = membership ? cluster::ProcessGroup::join(
+                                          model::lease_group(settings_.resource),
+                                          cluster::ProcessGroup::Hears::other_processes)
+                                    : membership.error();
+            if (group) {
+                membership_.emplace(*std::move(membership));
+                group_.emplace(*std::move(group));
+            }
+        }
+        return group_.has_value();
+    }
+
+    Result<> talk(bool is_wanted, Deadline next)
+    {
+        const auto renewed = renew(is_wanted, next);
+        RETURN_IF_ERROR(renewed);
+        if (*renewed || enforce_at_.passed()) {
+            enforce();
+        }
+        if (*renewed && timing_at_.passed()) {
+            read_length();
+        }
+        const auto until = *renewed ? next : Deadline::after(pause_while_corosync_is_busy);
+        while (!until.passed()) {
+            group_->wait(until);
+            RETURN_IF_ERROR(listen());
+        }
+        return {};
+    }
+
+    void read_length()
+    {
+        const auto deadline = Deadline::after(std::chrono::seconds(1));
+        if (const auto notice = cluster::read_notice_time("/usr/sbin", deadline)) {
+            length_ = model::host_lease_for(*notice);
+            timing_at_ = Deadline::after(timing_interval);
+        }
+    }
+
+    /// False if no messages pass. The others hear of a lease only once the kernel has its rules,
+    /// and of its end before those are removed.
+    Result<bool> renew(bool is_wanted, Deadline deadline)
+    {
+        const auto asked_ms = uptime_ms();
+        const bool claims = is_wanted && is_enforced_;
+        const LeaseMessage renewal{
+            .host = call_.environment.node, .time_ms = claims ? length_.count() : 0};
+        // While it does not know its length, a new process must not end what the others have heard.
+        const bool is_silent = !lease_.ended.empty() || (is_wanted && length_.count() == 0);
+        const auto passes = group_->passes_messages(deadline, is_silent ? "?" : renewal.to_text());
+        RETURN_IF_ERROR(passes);
+        // Afterwards, so that these members are those that have passed the messages.
+        RETURN_IF_ERROR(listen());
+        if (!*passes || !is_quorate_ || is_silent) {
+            return *passes;
+        }
+        if (is_wanted) {
+            lease_.renew(asked_ms, length_);
+        } else if (lease_.is_held() && lease_.ended.empty()) {
+            log::notice("the server answers without a lease from now on");
+            give_up(false);
+        }
+        return true;
+    }
+
+    Result<> listen()
+    {
+        const auto messages = group_->receive();
+        const auto changes = messages ? membership_->changes() : messages.error();
+        RETURN_IF_ERROR(changes);
+        for (const auto& change : *changes) {
+            lease_.notice(change, members_.empty(), uptime_ms());
+            heard_.notice(change, uptime_ms());
+            members_ = change.members;
+            is_quorate_ = change.quorate.value_or(is_quorate_);
+        }
+        if (!changes->empty()) {
+            enforce();
+        }
+        for (const auto& each : *messages) {
+            if (const auto message = LeaseMessage::parse(each.text)) {
+                RETURN_IF_ERROR(hear(*message, each));
+            }
+        }
+        return {};
+    }
+
+    Result<> hear(const LeaseMessage& message, const cluster::ProcessGroup::Message& sent)
+    {
+        if (message.kind == LeaseMessage::Kind::renewal) {
+            heard_.hear(
+                sent.node, std::chrono::milliseconds(message.time_ms.value_or(0)), sent.at_ms);
+        }
+        if (message.kind != LeaseMessage::Kind::question &&
+            message.kind != LeaseMessage::Kind::order) {
+            return {};
+        }
+        LeaseMessage answer{
+            .kind = LeaseMessage::Kind::answer,
+            .host = call_.environment.node,
+            .request = message.request};
+        if (std::ranges::count(members_, message.node) != 0) {
+            answer.refusal = "it is a member of the cluster";
+        } else if (message.kind == LeaseMessage::Kind::order) {
+            fenced_.add_and_answer(message, answer);
+            return {};
+        } else if (const auto left = heard_.left_of(message.node, uptime_ms())) {
+            answer.time_ms = left->count();
+        }
+        RETURN_IF_ERROR(group_->send(answer.to_text()));
+        return {};
+    }
+
+    void enforce()
+    {
+        enforce_at_ = Deadline::after(model::renewal_interval);
+        fenced_.keep_out(members_);
+        if (!lease_.is_held()) {
+            return;
+        }
+        lease_.looked_ms = members_.empty() ? lease_.looked_ms : uptime_ms();
+        // First, so that no rules are left without a note.
+        const auto noted = mysql::note_host_lease(settings_.resource, lease_);
+        const auto enforced = noted ? mysql::enforce_lease(settings_, lease_, length_) : noted;
+        is_enforced_ = enforced.has_value();
+        report(enforced);
+        if (lease_.ended.empty() || mysql::find_server(settings_)) {
+            unstopped_at_ = Deadline::after(time_for_a_stop);
+        } else if (unstopped_at_.passed()) {
+            give_up(true);
+        }
+    }
+
+    void report(const Result<>& enforced)
+    {
+        if (auto trouble = enforced ? std::string() : enforced.error().message;
+            trouble != trouble_) {
+            std::vector<model::Doubt> doubts;
+            if (!enforced) {
+                doubts.push_back(
+                    {model::Trouble::risk,
+                     cat("if this host is lost, its lease cannot fence it (", trouble, ")"),
+                     "install nftables"});
+            }
+            mysql::keep_doubts(settings_.resource, "kernel", doubts);
+            trouble_ = std::move(trouble);
+        }
+        if (!lease_.ended.empty() && !std::exchange(has_told_end_, true)) {
+            log::error(
+                cat(lease_.ended,
+                    ": the host may have been fenced, so it keeps away from clients and from the "
+                    "cluster until its server has stopped"));
+        }
+        const bool has_run_out = lease_.left(uptime_ms()).count() == 0;
+        if (std::exchange(had_run_out_, has_run_out) == has_run_out || !lease_.ended.empty()) {
+            return;
+        }
+        if (has_run_out) {
+            log::warning("the lease has run out, so clients wait until Corosync passes a renewal");
+        } else {
+            log::notice("the lease is renewed, and clients are served again");
+            mysql::wake_held_clients(settings_.port);
+        }
+    }
+
+    void give_up(bool has_ended)
+    {
+        const auto removed = mysql::remove_lease_rules(
+            settings_.port, has_ended, Deadline::after(std::chrono::seconds(2)));
+        if (removed || !is_enforced_) {
+            lease_ = {.ring = lease_.ring};
+            is_enforced_ = had_run_out_ = has_told_end_ = false;
+            log::failure(mysql::note_host_lease(settings_.resource, lease_));
+        }
+    }
+
+    const ocf::Call& call_;
+    const mysql::Settings& settings_;
+    model::HostLease lease_;
+    model::HeardLeases heard_;
+    FencedHostKeeper fenced_;
+    std::optional<cluster::Membership> membership_;
+    std::optional<cluster::ProcessGroup> group_;
+    std::vector<std::uint32_t> members_;
+    bool is_quorate_ = false;
+    std::chrono::milliseconds length_{0};
+    Deadline timing_at_ = Deadline::after({});
+    Deadline enforce_at_ = Deadline::after({});
+    Deadline unstopped_at_ = Deadline::after(time_for_a_stop);
+    bool is_enforced_ = false;
+    std::optional<std::string> trouble_;
+    bool had_run_out_ = false;
+    bool has_told_end_ = false;
+};
+
+} // namespace
+
+void keep_host_lease(
+    const ocf::Call& call, const mysql::Settings& settings, const std::function<bool()>& is_wanted)
+{
+    for (LeaseRounds rounds(call, settings);;) {
+        rounds.go_round(is_wanted());
+    }
+}
+
+} // namespace mmm::mond

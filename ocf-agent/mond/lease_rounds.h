@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// Renews the kernel's part of this host's lease while Corosync's messages pass, hears the renewals
+// of the other hosts, and answers fence_mmm_lease. lib/model/writer/host_lease.h decides.
+#pragma once
+
+#include "lib/node/settings.h"
+#include "ocf-agent/runtime/agent.h"
+
+#include <functional>
+
+namespace mmm::mond {
+
+/// For a child of the daemon, because Corosync's library may hang. Does not return. While
+/// `is_wanted` is false the host serves without a lease, once it has told the others so.
+void keep_host_lease(
+    const ocf::Call& call, const mysql::Settings& settings, const std::function<bool()>& is_wanted);
+
+} // namespace mmm::mond

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/writer/host_lease.h"
+
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+HostLease lease_from_1000_ms()
+{
+    HostLease lease;
+    lease.notice({.ring = 8, .members = {1, 2, 3}, .quorate = true}, true, 1000);
+    lease.renew(1000, 4s);
+    return lease;
+}
+
+TEST(AHostLease, CountsFromTheMomentAtWhichTheRenewalWasSent)
+{
+    const auto lease = lease_from_1000_ms();
+    EXPECT_EQ(lease.left(1500), 3500ms);
+    EXPECT_EQ(lease.left(9000), 0ms);
+}
+
+TEST(AHostLease, OutlastsCorosyncsWaitForAnotherHost)
+{
+    EXPECT_GT(host_lease_for(3500ms), 3500ms + renewal_interval);
+}
+
+TEST(AHostLease, IsRenewedAfterItHasRunOutIfOnlyAnotherHostWasLost)
+{
+    auto lease = lease_from_1000_ms();
+    lease.notice({.ring = 12, .members = {1, 2}, .left = {3}}, false, 6000);
+    lease.notice({.ring = 16, .members = {1, 2, 3}, .joined = {3}}, false, 7000);
+    lease.notice({.ring = 24, .members = {1, 2, 3}, .joined = {3}, .left = {3}}, false, 8000);
+    lease.renew(8000, 4s);
+    EXPECT_EQ(lease.left(8000), 4s);
+}
+
+TEST(AHostLease, EndsForGoodWithoutQuorum)
+{
+    auto lease = lease_from_1000_ms();
+    lease.notice({.ring = 12, .members = {1}, .quorate = false}, false, 2000);
+    lease.notice({.ring = 16, .members = {1, 2, 3}, .quorate = true}, false, 3000);
+    lease.renew(3000, 4s);
+    EXPECT_EQ(lease.left(3000), 0ms);
+}
+
+TEST(AHostLease, EndsOnAHostThatHasQuorumByItself)
+{
+    auto lease = lease_from_1000_ms();
+    lease.notice({.ring = 12, .members = {1}, .quorate = true}, false, 2000);
+    EXPECT_EQ(lease.left(2000), 0ms);
+}
+
+TEST(AHostLease, EndsWhenTheOthersReturnFromAPartitionOfTheirOwnAlthoughItsClockStoodStill)
+{
+    for (const auto& others : {std::vector<std::uint32_t>{2, 3}, std::vector<std::uint32_t>{2}}) {
+        auto lease = lease_from_1000_ms();
+        auto members = others;
+        members.push_back(1);
+        lease.notice({16, members, others, others}, false, 1100);
+        EXPECT_EQ(lease.left(1100), 0ms);
+    }
+}
+
+TEST(AHostLease, IsTakenUpByANewProcessUnlessThatMayHaveMissedAFencing)
+{
+    const auto has_ended = [](std::uint64_t ring, std::int64_t now_ms) {
+        auto lease = lease_from_1000_ms();
+        lease.notice({.ring = ring, .members = {1, 2, 3}}, true, now_ms);
+        return !lease.ended.empty();
+    };
+    EXPECT_FALSE(has_ended(8, 60000));
+    EXPECT_FALSE(has_ended(12, 3000));
+    EXPECT_TRUE(has_ended(12, 60000));
+}
+
+TEST(AHostLease, ThatWasNeverHeldDoesNotEnd)
+{
+    HostLease lease;
+    lease.notice({.ring = 4, .members = {1}, .quorate = false}, true, 1000);
+    EXPECT_EQ(lease.ended, "");
+}
+
+TEST(AHostLease, IsNeglectedOnlyIfNobodyTriesToRenewIt)
+{
+    auto lease = lease_from_1000_ms();
+    lease.looked_ms = 1000;
+    EXPECT_FALSE(lease.is_neglected(4900));
+    EXPECT_TRUE(lease.is_neglected(5100));
+    lease.looked_ms = 5000;
+    EXPECT_FALSE(lease.is_neglected(5100));
+}
+
+TEST(TheLeaseOfALostHost, LastsFromItsLastRenewal)
+{
+    HeardLeases heard;
+    heard.hear(1, 4s, 1000);
+    heard.notice({.members = {2, 3}, .left = {1}}, 4500);
+    EXPECT_GE(heard.left_of(1, 4500), 500ms);
+    EXPECT_EQ(heard.left_of(1, 900000), 0ms);
+    EXPECT_EQ(heard.left_of(2, 4500), std::nullopt);
+}
+
+TEST(TheLeaseOfALostHost, IsUnknownIfItWasWithdrawnOrIsOld)
+{
+    HeardLeases heard;
+    for (const std::uint32_t node : {1U, 2U, 3U}) {
+        heard.hear(node, 4s, 1000);
+    }
+    heard.hear(1, 0s, 1250);
+    heard.notice({.members = {2, 4}, .joined = {2}, .left = {3}}, 100000);
+    for (const std::uint32_t node : {1U, 2U, 3U}) {
+        EXPECT_EQ(heard.left_of(node, 100000), std::nullopt) << node;
+    }
+}
+
+TEST(ALeaseMessage, IsReadAsItWasWritten)
+{
+    const LeaseMessage order{LeaseMessage::Kind::order, "M1", std::nullopt, 7, "M1!5", "3@17"};
+    const LeaseMessage answer{LeaseMessage::Kind::answer, "M2", 0, 0, "M1?5", "", "a;b=c"};
+    EXPECT_EQ(LeaseMessage::parse(order.to_text()), order);
+    EXPECT_EQ(LeaseMessage::parse(answer.to_text()), answer);
+    EXPECT_EQ(LeaseMessage::parse("?"), std::nullopt);
+    EXPECT_EQ(LeaseMessage::parse("kind=later;host=M1"), std::nullopt);
+}
+
+} // namespace
+
+} // namespace mmm::model
