@@ -144,7 +144,8 @@ def judge_watch(scene, scenario, run):
     if not hasattr(scene, "watch"):
         return
     spans = scene.watch.spans()
-    run.broken += invariants.check_watch(spans, WRITER_IP, scenario.two_by_hand)
+    heard = watched.without_silent_holders(spans) if "--fencing" in scenario.lab else spans
+    run.broken += invariants.check_watch(heard, WRITER_IP, scenario.two_by_hand)
     run.two_writers = sum(watched.samples_of(seconds) for _, _, seconds in
                           (watched.reachable_writers(spans, WRITER_IP) if scenario.two_by_hand
                            else watched.two_writers(spans)))

@@ -97,6 +97,15 @@ def two_holders(spans):
     return overlaps([span for span in spans if span["kind"] == "holder"], lambda span: span["address"])
 
 
+def without_silent_holders(spans):
+    """An address counts only while its host's server answers. For labs in which a fenced host keeps running, and keeps
+    its addresses; whether those answer, two_answers() tells."""
+    servers = [span for span in spans if span["kind"] == "server"]
+    held = [both for holder, server in itertools.product(spans, servers)
+            if holder["kind"] == "holder" and holder["node"] == server["node"] and (both := intersect(holder, server))]
+    return [*held, *(span for span in spans if span["kind"] != "holder")]
+
+
 def two_answers(spans):
     """(address, MACs) where one question was answered by two hosts."""
     return sorted({(span["address"], tuple(span["macs"])) for span in spans

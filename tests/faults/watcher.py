@@ -11,6 +11,8 @@ which a thing was seen unchanged:
 Times are seconds of the monotonic clock: since is when the first sample was complete, until when the last
 one began, so that the thing was so all that time but for what began and ended between two samples.
 longest is the longest time between two samples. What could not be asked ends a span.
+A host that is fenced by its lease goes on running. In such a lab the servers are asked by TCP from their own
+hosts, which no cut of the network hinders: one that answers no client accepts no writes.
 """
 import ctypes
 import ipaddress
@@ -128,10 +130,16 @@ class ServerWatch(Repeating):
         self._span = Span(spans, kind="server", node=name)
         self._connection = None
 
+    def _login(self):
+        lab = self._node.lab
+        if lab.topology.fencing == "power":
+            return {"unix_socket": self._node.root(SOCKET), "user": "root", "password": passwords.of(lab)["root"]}
+        enter_network(lab.netns_file(self._node.name))
+        return {"host": lab.topology.find(self._node.name).ip, "user": "app", "password": passwords.of(lab)["app"]}
+
     def sample(self):
         if self._connection is None:
-            self._connection = pymysql.connect(unix_socket=self._node.root(SOCKET), user="root",
-                                               password=passwords.of(self._node.lab)["root"],
+            self._connection = pymysql.connect(**self._login(),
                                                connect_timeout=1, read_timeout=ANSWER_SECONDS,
                                                write_timeout=ANSWER_SECONDS, autocommit=True)
         began = time.monotonic()

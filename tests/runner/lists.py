@@ -39,6 +39,7 @@ FAILOVERS = (
     "faults/cut-off-the-writer.mariadb-10.11",
     "faults/the-writer-is-cut-off-under-a-cancelling-client.mariadb-10.11",
     "faults/any-sql-through-a-move-and-two-kills.mariadb-10.11",
+    "faults/without-a-switch-the-writers-daemons-stand-still.mariadb-10.11",
     "faults/a-planned-move.mysql-8.0",
     "faults/kill-the-writers-server.mysql-8.0",
 )

@@ -83,7 +83,8 @@ class MmmHa(System):
 
     def set_up(self):
         self.lab("up", "--server", self.server, "--durability", "lossless", "--timing", "product",
-                 "--param", "flap_count=0", *self.options, within=600)
+                 "--fencing", "both", "--param", "flap_count=0", *self.options, within=600)
+        self.lab("fencing", "40")  # as good as a power device that has died with its host
 
     def switch_over(self, _old, new):
         self.run_on(new, "mmm_control", "move_role", "writer", new)

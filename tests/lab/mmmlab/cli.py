@@ -72,6 +72,7 @@ def _add_up(commands):
     up.add_argument("--layout", type=_names, nargs="?", default=(), const=topology.LAYOUTS, metavar=",".join(topology.LAYOUTS))
     up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
     up.add_argument("--timing", choices=("quick", "product"), default="quick")
+    up.add_argument("--fencing", choices=("power", "lease", "both"), default="power")
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--beside", metavar="LAB")
     up.add_argument("--no-configure", action="store_true")
@@ -158,7 +159,7 @@ def _up(lab, options):
                             options.durability, options.param, options.my_cnf, options.system).with_layout(options.layout)
     if files and options.third_vote:
         raise UsageError("MMM's files have no third vote")
-    wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing)
+    wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing, fencing=options.fencing)
     if options.beside:
         if files or Lab(options.beside, lab.base).topology.beside:
             raise UsageError("--beside wants a lab with the usual addresses, and cannot have --config")

@@ -20,10 +20,11 @@ def commands(topology):
     beside_files = topology.by_mmm_config and topology.durability
     more = [*([f"durability={topology.durability}"] if beside_files else []), *topology.params]
     apply_files = ["mmm_config", "apply", "--yes"]
+    devices = [] if topology.fencing == "lease" else [device(topology)]
     if not more:
-        return [device(topology), apply_files]
+        return [*devices, apply_files]
     hold = ["crm_attribute", "--name", "stop-all-resources"]
-    return [device(topology), [*hold, "--update", "true"], apply_files, ["pcs", "resource", "update", "mysql", *more],
+    return [*devices, [*hold, "--update", "true"], apply_files, ["pcs", "resource", "update", "mysql", *more],
             [*hold, "--delete"]]
 
 

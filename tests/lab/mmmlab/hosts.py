@@ -73,6 +73,8 @@ def _describe(lab):
     first.run([_mmm_config(first), "new", *new_arguments(lab.topology)])
     # A test that needs the monitoring account asks for it, and an older release does not know its line.
     text = re.sub(r"(?m)^monitoring_password .*\n", "", _read(first.root(DESCRIPTION)))
+    if lab.topology.fencing == "both":
+        text = f"fence_by_lease yes\n{text}"
     for node in (first, *others):
         write_file(node.root(DESCRIPTION), text, 0o600)
 

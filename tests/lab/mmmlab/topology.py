@@ -66,6 +66,7 @@ class Topology:
     third_vote: str = ""  # what the arbiter is, a machine without a database; "" without one
     beside: str = ""  # the lab whose network this one shares; "" for none
     timing: str = "quick"  # or "product": see cluster.py
+    fencing: str = "power"  # or "lease", or "both" with the lease first
 
     @property
     def shift(self):

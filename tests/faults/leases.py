@@ -1,0 +1,187 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""A cluster without a power switch: a lost host is fenced by its lease, and goes on running."""
+import contextlib
+import functools
+import time
+
+from faults import host, network
+from faults.cancels import only_clients_reach
+from faults.scenario import BOTH, LOSSLESS, MARIADB, enter_again, scenario
+
+BY_LEASE = (*LOSSLESS, "--timing", "product", "--fencing", "lease")
+WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *BY_LEASE)
+CANCEL_MS = 1000
+DAEMONS = "'corosync|pacemaker.*|mmm_.*|mmm-.*'"
+by_lease = functools.partial(scenario, lab=BY_LEASE, cancel_ms=CANCEL_MS, servers=BOTH)
+
+
+def await_leases(scene):
+    """A host that has just started needs a second until the others have heard of its lease."""
+    for node in scene.nodes:
+        scene.wait_for(f"the lease of {node}", lambda node=node: "expires" in scene.shell(node, "nft list ruleset"))
+    scene.writes_for(1)
+
+
+def await_failover(scene):
+    """By the client's log, since the old writer may still have its address, and think itself writable."""
+    next_writer = scene.sql(scene.other, "SELECT @@server_id")
+    began = time.monotonic()
+    scene.wait_for(f"writes on {scene.other}",
+                   lambda: [at for server, at in scene.run.acknowledged_by() if server == next_writer and at > began][20:], 60)
+
+
+def await_return(scene, node):
+    """Without a rebuild, and without costing the writer its role or its address."""
+    scene.wait(f"node={node}:online", 120)
+    scene.wait_back(node)
+    scene.wait("settled", 120)
+    assert not scene.kept_apart
+    assert not any("might be active on 2 nodes" in scene.lab("logs", each) for each in scene.nodes)
+
+
+@contextlib.contextmanager
+def daemons_stand_still(scene, node):
+    scene.shell(node, f"pkill -STOP -x {DAEMONS}")
+    try:
+        yield
+    finally:
+        scene.shell(node, f"pkill -CONT -x {DAEMONS}")
+
+
+@by_lease(moves=1, longest=7, quick=True)
+def without_a_switch_the_writers_host_loses_its_power(scene):
+    """The other master takes over when the lease has run out."""
+    await_leases(scene)
+    scene.power(scene.writer_, "off")
+    await_failover(scene)
+    host.switch_on(scene, scene.writer_)
+
+
+@by_lease(moves=1, longest=7)
+def without_a_switch_only_clients_reach_the_writer(scene):
+    """It is cut off from the other hosts, and comes back as a replica."""
+    await_leases(scene)
+    with only_clients_reach(scene, scene.writer_):
+        await_failover(scene)
+    await_return(scene, scene.writer_)
+
+
+@by_lease(moves=1, longest=7)
+def without_a_switch_the_firewall_is_flushed_before_a_cut(scene):
+    """`nft flush ruleset` on all hosts, and then the writer is cut off from the others."""
+    await_leases(scene)
+    for node in reversed(scene.nodes):
+        scene.shell(node, "nft flush ruleset")
+    scene.shell(scene.writer_, "nft flush ruleset")
+    with only_clients_reach(scene, scene.writer_):
+        await_failover(scene)
+        scene.shell(scene.other, "nft flush ruleset")
+        scene.writes_for(2)
+    await_return(scene, scene.writer_)
+
+
+@by_lease(moves=range(0, 3), longest=30, timeouts=True)
+def without_a_switch_the_writer_is_cut_off_in_one_direction(scene):
+    """Its host hears nothing of Corosync, and then the others hear nothing of it."""
+    for direction in ("input", "output"):
+        await_leases(scene)
+        writer = scene.writer()
+        network.reject_in_node(scene, writer, (direction, f"{network.RING} drop"))
+        scene.wait(f"node={writer}:fenced")
+        scene.writes_go_on()
+        network.accept_in_node(scene, writer)
+        await_return(scene, writer)
+
+
+@by_lease(moves=1, longest=7, timeouts=True)
+def without_a_switch_the_writers_daemons_stand_still(scene):
+    """SIGSTOP to Corosync, Pacemaker and mmm_mond. The server runs, and only the kernel can stop it."""
+    await_leases(scene)
+    with daemons_stand_still(scene, scene.writer_):
+        await_failover(scene)
+        scene.writes_for(5)
+    await_return(scene, scene.writer_)
+
+
+@by_lease(moves=1, longest=7, timeouts=True)
+def without_a_switch_the_writers_host_stands_still(scene):
+    """SIGSTOP to everything on it, until the other master has taken over."""
+    await_leases(scene)
+    scene.power(scene.writer_, "pause")
+    await_failover(scene)
+    scene.power(scene.writer_, "resume")
+    await_return(scene, scene.writer_)
+
+
+@by_lease(moves=range(0, 3), longest=90, fails_promotions=True)
+def without_a_switch_a_second_host_is_lost_during_the_failover(scene):
+    """The slave loses its power when the others have just missed the writer, and returns first."""
+    await_leases(scene)
+    with only_clients_reach(scene, scene.writer_):
+        scene.wait(f"node={scene.writer_}:offline")
+        scene.power("slave1", "off")
+        scene.wait("no-writer")
+        scene.power("slave1", "on")
+        scene.wait("node=slave1:online", 120)
+    await_return(scene, scene.writer_)
+    scene.wait_back("slave1")
+
+
+@by_lease(longest=1.5)
+def without_a_switch_replicas_are_lost(scene):
+    """The slave loses its power, and the other master its ring. Both are fenced, and the writer's lease holds."""
+    await_leases(scene)
+    scene.power("slave1", "off")
+    scene.wait("node=slave1:fenced")
+    host.switch_on(scene, "slave1")
+    await_leases(scene)
+    network.drop_ring(scene, scene.other)
+    scene.wait(f"node={scene.other}:fenced")
+    scene.writes_for(2)
+    network.accept_in_node(scene, scene.other)
+    await_return(scene, scene.other)
+
+
+@by_lease(moves=range(0, 2), longest=1.5, servers=(MARIADB,))
+def without_a_switch_ordinary_work_trips_no_lease(scene):
+    """mmm_mond is killed and upgraded, Corosync pauses for 2 s, the processors are busy, and in maintenance all daemons restart."""
+    writer, mond = scene.writer_, "/usr/lib/mmm-ha/mmm_mond"
+    logged = scene.lab("logs", writer).count("the lease has run out")
+    busy = "for i in $(seq 20); do timeout 6 sh -c 'while :; do :; done' & done; wait"
+    for work in ("pkill -KILL -x mmm_mond", f"cp -p {mond} {mond}.new && mv {mond}.new {mond}", "pkill -KILL -x mmm-lease",
+                 "pkill -STOP -x corosync; sleep 2; pkill -CONT -x corosync", busy):
+        await_leases(scene)
+        scene.shell(writer, work)
+        scene.writes_for(5)
+    scene.shell(writer, "pcs property set maintenance-mode=true")
+    scene.wait_for("the end of the lease", lambda: "mmm_lease" not in scene.shell(writer, "nft list tables"))
+    scene.shell(writer, "systemctl stop pacemaker corosync", within=120)
+    scene.writes_for(6)
+    scene.shell(writer, "systemctl start corosync pacemaker", within=120)
+    scene.wait("quorate")
+    assert scene.writer() == writer  # without its score, which the restart has taken, a switchover may follow
+    scene.shell(writer, "crm_resource --wait; pcs property unset maintenance-mode", within=120)
+    await_leases(scene)
+    assert scene.lab("logs", writer).count("the lease has run out") == logged
+
+
+@by_lease(longest=12, servers=(MARIADB,), timeouts=True)
+def without_a_switch_mmm_mond_stands_still(scene):
+    """The writer's lease runs out, and clients wait until a monitor has started the daemon anew."""
+    await_leases(scene)
+    scene.shell(scene.writer_, "pkill -STOP -x 'mmm_mond|mmm-lease'")
+    scene.logs(scene.writer_, "has not renewed the lease", before=scene.lab("logs", scene.writer_).count("has not renewed"))
+    scene.writes_go_on()
+
+
+def without_a_switch_the_other_master_loses_its_power(scene):
+    """It is fenced by its lease, and the writer goes on alone."""
+    await_leases(scene)
+    host.power_off_the_other_masters_host(scene)
+
+
+for act, moves in ((without_a_switch_the_writers_host_loses_its_power, 1), (without_a_switch_only_clients_reach_the_writer, 1),
+                   (without_a_switch_the_writers_host_stands_still, 1), (without_a_switch_the_other_master_loses_its_power, 0)):
+    enter_again(act, "with-a-voter", __name__, lab=WITH_A_VOTER, servers=BOTH, moves=moves, longest=12, timeouts=True,
+                cancel_ms=CANCEL_MS)
