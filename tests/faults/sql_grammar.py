@@ -4,7 +4,7 @@
 
 All tables have the same columns, so that any statement fits any table, and differ in all else. Values come from small
 ranges, so that statements meet each other's rows. Many statements fail with a duplicate key or a deadlock, as an
-application's do. A few combinations are left out, because the servers cannot replicate them (docs/known-faults.md)."""
+application's do. A few combinations are left out, because the servers cannot replicate them (docs/reliability.md)."""
 import random
 
 SCHEMA = "anysql"

@@ -122,7 +122,7 @@ bool has_any_diverged()
 }
 
 /// The slave has followed a master on which an administrator wrote, and the other master has writes
-/// that the slave lacks (docs/known-faults.md).
+/// that the slave lacks (docs/reliability.md).
 bool is_split_by_hand()
 {
     const auto& hosts = world().hosts;
@@ -348,7 +348,7 @@ bool Judge::has_all_it_needs() const
     using enum Fault::Kind;
     return !has_accepted_loss_ && std::ranges::none_of(world().hosts, [this](const auto& host) {
         // A new name leaves nothing to tell which of two diverged masters wrote last
-        // (known-faults.md).
+        // (reliability.md).
         const bool has_diverged =
             world().rules.resource != Rules().resource &&
             told(*host, world().attribute("refusal")).find("diverged") != std::string::npos;
