@@ -9,7 +9,7 @@ from support.alarms import CALM, LOOKS, calm_down, check, free_share, lasting_ve
 from support.cluster import ClusterTest
 from support.waiting import wait_until
 
-MANUAL = pathlib.Path(__file__).parents[2] / "docs" / "operations.md"
+MANUAL = pathlib.Path(__file__).parents[2] / "docs" / "troubleshooting.md"
 LOSSLESS = ("--durability", "lossless", *CALM)
 # Each logs 200 kB, and leaves the table as large as it is.
 CHURN = "yes 'UPDATE app.cart SET n = n + 1;' | head -n {} | timeout {} mysql"

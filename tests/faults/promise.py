@@ -423,7 +423,7 @@ def a_transaction_is_skipped(scene):
     scene.sql("slave1", f"{opening}SET sql_log_bin=0; INSERT INTO app.skip VALUES (1)")
     scene.sql(scene.writer_, "INSERT INTO app.skip VALUES (1)")
     assert "skip" not in scene.why_says("slave1: ", "applier error 1062").partition("Next: ")[2]
-    manual = (pathlib.Path(__file__).parents[2] / "docs" / "operations.md").read_text(encoding="utf-8")
+    manual = (pathlib.Path(__file__).parents[2] / "docs" / "troubleshooting.md").read_text(encoding="utf-8")
     advice = re.search(rf"(?m)^\| {'MariaDB' if scene.is_mariadb else 'MySQL'} \| (.*) \|$", manual)[1]
     gtid = re.search(r"transaction '([^']+)'", scene.sql("slave1", "SHOW SLAVE STATUS\\G"))
     for statements in re.findall("`(.*?)`", advice):

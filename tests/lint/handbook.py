@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""docs/operations.md quotes only lines that the programs print, as they print them."""
+"""docs/troubleshooting.md quotes only lines that the programs print, as they print them."""
 import re
 
-HANDBOOK = "docs/operations.md"
+HANDBOOK = "docs/troubleshooting.md"
 HEAD = "line"
 LITERAL = r'"((?:[^"\\\n]|\\.)*)"'
 

@@ -51,7 +51,7 @@ class Handbook(unittest.TestCase):
 
     def findings(self, *cells):
         rows = "".join(f"| {cell} | it is so | do that |\n" for cell in cells)
-        tree = Tree.of_texts({"docs/operations.md": f"| line | what it means | what to do |\n|---|---|---|\n{rows}",
+        tree = Tree.of_texts({"docs/troubleshooting.md": f"| line | what it means | what to do |\n|---|---|---|\n{rows}",
                               "lib/db/x.cpp": self.SOURCE})
         return handbook.check(tree)
 

@@ -38,7 +38,7 @@ std::string way_to_disk_space(const Host& host, const DiskSpace& disk)
         "move the oldest binary logs (",
         disk.binary_log,
         ".NUMBER) to another disk, and leave a symbolic link for each; delete none by hand "
-        "(docs/operations.md, \"A disk is full\")");
+        "(docs/troubleshooting.md, \"A disk is full\")");
 }
 
 void check_disk_space(Review& at, const Host& host)

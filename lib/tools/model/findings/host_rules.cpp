@@ -300,7 +300,8 @@ std::string way_to_replicate(const Review& at, const Host& host)
             " shows the statement. If somebody has run it there too, undo that in a session with "
             "sql_log_bin=0, then START ",
             word,
-            "; otherwise compare what it names with the writer (docs/operations.md, \"Replication "
+            "; otherwise compare what it names with the writer (docs/troubleshooting.md, "
+            "\"Replication "
             "has stopped\")");
     }
     const auto is_past = [&](const HostFacts& other) { return has_got_past(other, *own, *writer); };
@@ -487,7 +488,7 @@ std::vector<Rule> host_rules()
          critical,
          check_writers_data,
          "All replicas have [stopped at the same "
-         "row](operations.md#all-replicas-have-stopped)"},
+         "row](#all-replicas-have-stopped)"},
         {"host_rebuilding",
          warning,
          check_copying,
@@ -503,7 +504,7 @@ std::vector<Rule> host_rules()
         {"promotion_refused",
          warning,
          always<Obstacle::refused>,
-         "The agent [refuses the promotion](operations.md#why-a-promotion-was-refused)"},
+         "The agent [refuses the promotion](#why-a-promotion-was-refused)"},
         {"agent_locked_out",
          warning,
          check_agents_login,
@@ -525,7 +526,7 @@ std::vector<Rule> host_rules()
         {automatic_rebuild,
          warning,
          check_automatic_rebuild,
-         "The cluster [rebuilds the host](operations.md#a-broken-replica), and says why"},
+         "The cluster [rebuilds the host](#a-broken-replica), and says why"},
         {"rebuild_refused",
          warning,
          check_refused_rebuild,

@@ -16,7 +16,8 @@ namespace {
 /// The last column is written in the page itself, and kept when the table is rewritten.
 std::string remedy_in_manual(std::string_view code)
 {
-    for (const auto& line : split(read_whole_file(cat(MMM_SOURCES, "/docs/findings.md")), "\n")) {
+    for (const auto& line :
+         split(read_whole_file(cat(MMM_SOURCES, "/docs/troubleshooting.md")), "\n")) {
         if (const auto cells = split(line, "|");
             cells.size() == 4 && trim(cells[0]) == cat("`", code, "`")) {
             return std::string(trim(cells[3]));
@@ -32,7 +33,8 @@ TEST(TheManual, ListsEachFinding)
         for (const auto& rule : all_rules()) {
             if (level_of(rule.weight) == level) {
                 const auto remedy = remedy_in_manual(rule.code);
-                EXPECT_NE(remedy, "") << "docs/findings.md lacks the remedy of " << rule.code;
+                EXPECT_NE(remedy, "")
+                    << "docs/troubleshooting.md lacks the remedy of " << rule.code;
                 rows +=
                     cat("| `",
                         rule.code,
@@ -47,7 +49,7 @@ TEST(TheManual, ListsEachFinding)
         }
     }
     expect_in(
-        "docs/findings.md",
+        "docs/troubleshooting.md",
         "| code | level | meaning | remedy |\n|---|---|---|---|\n",
         "<!-- end",
         rows);
