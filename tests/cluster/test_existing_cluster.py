@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""README's commands for somebody who has Pacemaker already."""
+"""The commands of docs/installation.md for somebody who has Pacemaker already."""
 from booted import readme
 from support.first_steps import ACCOUNTS, FirstSteps, on_all
 
@@ -21,7 +21,7 @@ class AnExistingCluster(FirstSteps):
     def test_gets_a_database_that_fails_over(self):
         on_all(self.make_fresh)
         self.make_fencing_device()
-        for step in readme.block_behind("**If you have a Pacemaker cluster**"):
+        for step in readme.block_behind("### In an existing Pacemaker cluster", "docs/installation.md"):
             if step.command.startswith("scp "):
                 self.copy_description()
             elif step.command == "mmm_config host":

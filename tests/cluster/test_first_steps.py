@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The short way of docs/installation.md: from hosts as the distribution leaves them to a cluster that fails over."""
+"""The quick start of docs/installation.md: from hosts as the distribution leaves them to a cluster that fails over."""
 import re
 import unittest
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The short way of docs/installation.md with MySQL, and with the three files of MySQL-MMM in place of a description."""
+"""The quick start of docs/installation.md with MySQL, and with the three files of MySQL-MMM in place of a description."""
 import glob
 import os
 import unittest

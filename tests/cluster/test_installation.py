@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""docs/installation.md, word for word, on a cluster without resources."""
+"""docs/manual-setup.md, word for word, on a cluster without resources."""
 import re
 import shlex
 import xml.etree.ElementTree as ElementTree

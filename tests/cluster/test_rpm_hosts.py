@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The short way of docs/installation.md on hosts as RPMs leave them, behind a firewall with the documented ports only."""
+"""The quick start of docs/installation.md on hosts as RPMs leave them, behind a firewall with the documented ports only."""
 import re
 import unittest
 
@@ -45,7 +45,7 @@ end
 
 def documented_ports():
     """As rules of nft."""
-    rows = re.findall(r"^\| (\d+(?:-\d+)?)/(tcp|udp) \|", document(), re.MULTILINE)
+    rows = re.findall(r"^\| (\d+(?:-\d+)?)/(tcp|udp) \|", document("installation.md"), re.MULTILINE)
     return "\n".join(f"{protocol} dport {ports} accept" for ports, protocol in rows)
 
 

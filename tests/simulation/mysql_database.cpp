@@ -43,7 +43,7 @@ bool MysqlDatabase::change_end(const BinaryLog::File& file, std::size_t end, std
     return true;
 }
 
-/// Semi-sync as installation.md has it in the option file.
+/// Semi-sync as manual-setup.md has it in the option file.
 void MysqlDatabase::begin_closed(bool /*rolls_back*/)
 {
     semi_sync.replica_enabled = true;

@@ -28,7 +28,7 @@ constexpr int lost = -2;
 constexpr int killed = -3;
 constexpr int unsent = -4; // the coordinator was lost first
 
-constexpr Time failure_timeout = 5 * second;     // of docs/installation.md, as the intervals
+constexpr Time failure_timeout = 5 * second;     // of docs/manual-setup.md, as the intervals
 constexpr Time latest_look = 1500 * millisecond; // after that: its clock counts whole seconds
 constexpr Time dc_deadtime = 20 * second;        // Pacemaker's default
 constexpr Time patience_with_move = 60 * second; // of mmm_control

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Hosts as the distribution leaves them, and the commands of docs/installation.md, "The short way", typed there."""
+"""Hosts as the distribution leaves them, and the commands of docs/installation.md, "Quick start", typed there."""
 import concurrent.futures
 import re
 import subprocess
@@ -41,8 +41,9 @@ ACCOUNTS = ("SET sql_log_bin = 0; SELECT CONCAT('DROP USER ', GROUP_CONCAT(QUOTE
 
 
 def blocks():
-    """name -> (the nodes it is for, its commands), in the document's order."""
-    found = re.findall(r"^<!-- tested: ([^,\n]*), on ([^\n]*) -->\n```bash\n(.*?)^```", document(), re.MULTILINE | re.DOTALL)
+    """name -> (the nodes it is for, its commands), in the documents' order. The runbooks have the later changes."""
+    pages = document("installation.md") + document("runbooks.md")
+    found = re.findall(r"^<!-- tested: ([^,\n]*), on ([^\n]*) -->\n```bash\n(.*?)^```", pages, re.MULTILINE | re.DOTALL)
     return {name: (nodes.split(), text) for name, nodes, text in found}
 
 

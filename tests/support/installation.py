@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What docs/installation.md tells to do, for tests that do it, and what a configuration means."""
+"""What docs/manual-setup.md tells to do, for tests that do it, and what a configuration means."""
 import os
 import re
 
@@ -12,8 +12,8 @@ DEVICE = ("power", "stonith", "fence_lab", f"socket={configure.POWER_SOCKET}", f
           "meta", "failure-timeout=60s", "resource-stickiness=1")
 
 
-def document():
-    with open(os.path.join(REPOSITORY, "docs", "installation.md"), encoding="utf-8") as file:
+def document(page="manual-setup.md"):
+    with open(os.path.join(REPOSITORY, "docs", page), encoding="utf-8") as file:
         return file.read()
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The pcs commands of docs/installation.md work word for word, here on an empty configuration."""
+"""The pcs commands of docs/manual-setup.md work word for word, here on an empty configuration."""
 import os
 import re
 import shlex
@@ -15,7 +15,7 @@ NODES = '<nodes><node id="1" uname="M1"/><node id="2" uname="M2"/><node id="3" u
 
 def shown_commands():
     """The lines that make the resources; placeholders would have no place there."""
-    with open(os.path.join(stage.REPOSITORY, "docs", "installation.md"), encoding="utf-8") as file:
+    with open(os.path.join(stage.REPOSITORY, "docs", "manual-setup.md"), encoding="utf-8") as file:
         block = re.search(r"^<!-- tested: pcs -->\n```sh\n(.*?)^```", file.read(), re.MULTILINE | re.DOTALL)
     return [shlex.split(line) for line in block[1].splitlines()]
 

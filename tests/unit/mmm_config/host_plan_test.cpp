@@ -421,7 +421,7 @@ TEST(TheSettings, HaveNoParallelWorkersOnMariadb105)
 TEST(TheSettings, AreThoseOfTheDocument)
 {
     std::stringstream document;
-    document << std::ifstream(MMM_DOCS "/installation.md").rdbuf();
+    document << std::ifstream(MMM_DOCS "/manual-setup.md").rdbuf();
     const auto text = document.str();
     const auto begin = text.find('\n', text.find("```ini")) + 1;
 

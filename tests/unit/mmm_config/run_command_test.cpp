@@ -179,11 +179,11 @@ TEST_P(AGolden, IsWhatTheSeedsFilesBecome)
 
 INSTANTIATE_TEST_SUITE_P(Seeds, AGolden, testing::Values("seed-a", "seed-b"));
 
-/// The words of a code block of docs/installation.md.
+/// The words of a code block of docs/manual-setup.md.
 std::vector<std::string> documented(const std::string& mark)
 {
     std::stringstream text;
-    text << std::ifstream(MMM_DOCS "/installation.md").rdbuf();
+    text << std::ifstream(MMM_DOCS "/manual-setup.md").rdbuf();
     const auto document = text.str();
     const auto begin = document.find('\n', document.find("```", document.find(mark)));
     auto words = split(document.substr(begin, document.find("```", begin) - begin));
