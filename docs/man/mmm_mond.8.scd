@@ -41,7 +41,7 @@ _/run/mmm-ha/health/RESOURCE_
 _/run/mmm-ha/broker.socket_
 	Where *mmm_broker* listens, for root only.
 
-docs/architecture.md lists the other files in _/run/mmm-ha_.
+In the sources, lib/model/stored/README.md lists the other files in _/run/mmm-ha_.
 
 # EXIT STATUS
 

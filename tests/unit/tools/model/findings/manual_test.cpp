@@ -64,7 +64,10 @@ TEST(TheManual, ListsAllStoredState)
             "| `", whole_name(each, "R"), "` | ", kinds.at(each.kind), " | ", each.meaning, " |\n");
     }
     expect_in(
-        "docs/architecture.md", "| name | kind | meaning |\n|---|---|---|\n", "<!-- end", rows);
+        "lib/model/stored/README.md",
+        "| name | kind | meaning |\n|---|---|---|\n",
+        "<!-- end",
+        rows);
 }
 
 TEST(TheInstalledAlert, SelectsWhatTheTableOfStateSays)
