@@ -75,8 +75,8 @@ of up to five minutes, and waits for a server's shutdown for as long as that mak
 	Print a JSON object on each line: _plan_, _progress_, and _done_ or _failed_, each named by _event_.
 
 *--auto*
-	With _rebuild=auto_, the agent of a broken host starts this on that host. It waits until the host can lose its data
-	without harm, and then rebuilds it. _mmm_control why_ shows what it waits for.
+	With _rebuild=auto_, the agent of a broken host starts this on that host. It rebuilds the host once the writer is known
+	to have the host's transactions, and the copy would do no harm. _mmm_control why_ shows what it waits for.
 
 MySQL-MMM's options are accepted too. Run the command on the host to rebuild, and name the source with *--host* _HOST_.
 *--clone-mode*, *--copy-method*, *--dest-dir* and *--config* are ignored, with a note.
