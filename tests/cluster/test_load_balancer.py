@@ -135,7 +135,7 @@ class BehindHaproxy(TypedPage):
                 self.assert_switchovers_cost_no_request()
             self.assert_reads_go_to_hosts_that_serve()
             self.wait_until_whole()
-            self.type_section(PAGE, "Resources that go with the writer")
+            self.type_section(PAGE, "Resources that go with the primary")
             self.assert_the_resource_is_the_writers()
             self.assert_maintenance_changes_nothing()
             self.compare_with_a_floating_address()
