@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // All state that the programs keep. Names, paths, the alert's selection, the bug report and the
-// table in docs/architecture.md come from here. Hosts with other versions read the same values, so
-// a released name never changes. Pure.
+// table in the README.md beside it come from here. Hosts with other versions read the same values,
+// so a released name never changes. Pure.
 #pragma once
 
 #include "lib/base/cat.h"

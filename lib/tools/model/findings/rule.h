@@ -19,7 +19,7 @@ struct Rule {
     Weight weight;
     /// The second kind is called for each host. No rule compares a host's time with another's.
     std::variant<void (*)(Review&), void (*)(Review&, const Host&)> check;
-    std::string_view meaning = {}; ///< for docs/findings.md; notes need none
+    std::string_view meaning = {}; ///< for docs/troubleshooting.md; notes need none
 };
 
 std::vector<Rule> cluster_rules();
