@@ -46,23 +46,24 @@ std::string leased_set(
     return rules;
 }
 
-/// The packets themselves keep the set `talking` filled, so no program has to be awake. Nothing
-/// fills it again once it has run empty.
+/// Corosync's own packets keep the set `talking` filled, so no program has to be awake. Nothing
+/// fills it again once it has run empty. Only what arrives is dropped: if sending fails while knet
+/// probes a link's MTU, that link works in one direction for 30 s, and the whole ring stands still.
 std::string isolation_rules(const std::string& table, const Isolation& isolation)
 {
-    const auto ring = cat("add rule", table, "answers udp dport 5404-5412 ");
-    if (isolation.begins_now || isolation.after_silence.count() == 0) {
-        return isolation.begins_now ? cat(ring, "drop\n") : "";
+    constexpr std::string_view ring = "udp dport 5404-5412 ";
+    const auto in = cat("add rule", table, "requests ", ring);
+    const auto out = cat("add rule", table, "answers ", ring);
+    if (isolation.begins_now) {
+        return cat(in, "drop\n");
     }
     const auto talks =
-        cat("update @talking { meta l4proto timeout ",
-            isolation.after_silence.count(),
-            "ms } accept\n");
+        cat("update @talking { meta l4proto timeout ", isolation.after_silence.count(), "ms }\n");
     auto rules = cat("add set", table, "talking { type inet_proto; flags dynamic, timeout; }\n");
     rules += cat("add set", table, "watched { type inet_proto; flags dynamic; }\n");
-    rules += cat(ring, "meta l4proto @talking ", talks);
-    rules += cat(ring, "meta l4proto @watched drop\n");
-    return cat(rules, ring, "add @watched { meta l4proto } ", talks);
+    rules += cat(out, "meta l4proto @talking ", talks);
+    rules += cat(out, "meta l4proto != @watched ", talks, out, "add @watched { meta l4proto }\n");
+    return cat(rules, in, "meta l4proto @watched meta l4proto != @talking drop\n");
 }
 
 } // namespace

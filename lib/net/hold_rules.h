@@ -51,7 +51,7 @@ struct LeasedServer {
 /// Pacemaker would find two writers, and might demote the new one. So Corosync's packets are
 /// dropped from then on, which takes the host's quorum.
 struct Isolation {
-    std::chrono::milliseconds after_silence{}; ///< of Corosync, as in a frozen host; 0 for never
+    std::chrono::milliseconds after_silence{}; ///< of Corosync, as in a frozen host
     bool begins_now = false;
 };
 

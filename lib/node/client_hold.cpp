@@ -92,8 +92,7 @@ Result<> check_client_hold(unsigned port, Deadline deadline)
     return {};
 }
 
-Result<> enforce_lease(
-    const Settings& settings, const model::HostLease& lease, std::chrono::milliseconds length)
+Result<> enforce_lease(const Settings& settings, const model::HostLease& lease)
 {
     // Once, because a directory service may be out of reach when it matters.
     static const auto user_id = [&] {
@@ -103,8 +102,7 @@ Result<> enforce_lease(
     net::LeasedServer server{settings.port, user_id};
     // The last renewal that the others have heard may be an interval older than the silence.
     const net::Isolation isolation{
-        std::max(length - model::renewal_interval, std::chrono::milliseconds()),
-        !lease.ended.empty()};
+        std::chrono::milliseconds(lease.length_ms) - model::renewal_interval, !lease.ended.empty()};
     for (const auto& held : net::held_addresses()) {
         server.addresses.push_back(held.address);
     }

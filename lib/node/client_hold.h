@@ -38,10 +38,9 @@ Result<> release_clients(unsigned port, Deadline deadline);
 /// Lets the kernel try the rules, and changes nothing.
 Result<> check_client_hold(unsigned port, Deadline deadline);
 
-/// Gives the kernel its part of the lease; `length` is 0 while it is unknown. Only for a background
+/// Gives the kernel its part of the lease. Only for a background
 /// process, as is the next (net::run_filter_commands()).
-Result<> enforce_lease(
-    const Settings& settings, const model::HostLease& lease, std::chrono::milliseconds length);
+Result<> enforce_lease(const Settings& settings, const model::HostLease& lease);
 
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
 

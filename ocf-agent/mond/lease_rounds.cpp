@@ -42,6 +42,7 @@ public:
         , lease_(mysql::read_host_lease(settings.resource))
         , fenced_(call, settings)
     {
+        enforce(); // before the first renewal, which tells the others whether there is a lease
     }
 
     void go_round(bool is_wanted)
@@ -112,7 +113,6 @@ private:
         const bool claims = is_wanted && is_enforced_;
         const LeaseMessage renewal{
             .host = call_.environment.node, .time_ms = claims ? length_.count() : 0};
-        // While it does not know its length, a new process must not end what the others have heard.
         const bool is_silent = !lease_.ended.empty() || (is_wanted && length_.count() == 0);
         const auto passes = group_->passes_messages(deadline, is_silent ? "?" : renewal.to_text());
         RETURN_IF_ERROR(passes);
@@ -188,7 +188,7 @@ private:
         lease_.looked_ms = members_.empty() ? lease_.looked_ms : uptime_ms();
         // First, so that no rules are left without a note.
         const auto noted = mysql::note_host_lease(settings_.resource, lease_);
-        const auto enforced = noted ? mysql::enforce_lease(settings_, lease_, length_) : noted;
+        const auto enforced = noted ? mysql::enforce_lease(settings_, lease_) : noted;
         is_enforced_ = enforced.has_value();
         report(enforced);
         if (lease_.ended.empty() || mysql::find_server(settings_)) {
@@ -250,7 +250,7 @@ private:
     std::optional<cluster::ProcessGroup> group_;
     std::vector<std::uint32_t> members_;
     bool is_quorate_ = false;
-    std::chrono::milliseconds length_{0};
+    std::chrono::milliseconds length_{lease_.length_ms};
     Deadline timing_at_ = Deadline::after({});
     Deadline enforce_at_ = Deadline::after({});
     Deadline unstopped_at_ = Deadline::after(time_for_a_stop);

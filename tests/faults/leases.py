@@ -160,7 +160,8 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
     scene.writes_for(6)
     scene.shell(writer, "systemctl start corosync pacemaker", within=120)
     scene.wait("quorate")
-    assert scene.writer() == writer  # without its score, which the restart has taken, a switchover may follow
+    # The restart has taken its score, so a switchover may follow the maintenance.
+    assert scene.sql(writer, "SELECT @@read_only") == "0"
     scene.shell(writer, "crm_resource --wait; pcs property unset maintenance-mode", within=120)
     await_leases(scene)
     assert scene.lab("logs", writer).count("the lease has run out") == logged

@@ -215,10 +215,7 @@ Result<std::vector<model::MembershipChange>> Membership::changes()
 
 namespace mysql {
 
-Result<> enforce_lease(
-    const Settings& /*settings*/,
-    const model::HostLease& lease,
-    std::chrono::milliseconds /*length*/)
+Result<> enforce_lease(const Settings& /*settings*/, const model::HostLease& lease)
 {
     auto& host = world().here();
     const bool had_run_out = world().has_lease_run_out(host);

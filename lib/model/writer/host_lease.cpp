@@ -51,6 +51,7 @@ void HostLease::renew(std::int64_t asked_ms, std::chrono::milliseconds length)
 {
     if (ended.empty()) {
         until_ms = asked_ms + length.count();
+        length_ms = length.count();
     }
 }
 

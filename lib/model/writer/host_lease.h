@@ -40,6 +40,7 @@ struct HostLease {
     std::int64_t until_ms = 0;  ///< 0 if the host has no lease, and its server answers without one
     std::int64_t looked_ms = 0; ///< mmm_mond's last try; 0 after it was restarted for a neglect
     std::uint64_t ring = 0;     ///< Corosync's membership at that time
+    std::int64_t length_ms = 0; ///< of the last renewal
     /// Why the others may have fenced this host. The lease is then never renewed.
     std::string ended = {};
 

@@ -30,6 +30,7 @@ void fields_of_lease(auto& table, auto& lease)
 {
     table.field("until_ms", lease.until_ms);
     table.field("looked_ms", lease.looked_ms);
+    table.field("length_ms", lease.length_ms);
     table.field("ring", lease.ring);
     table.field_if_set("ended", lease.ended);
 }
