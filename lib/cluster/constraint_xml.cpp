@@ -6,11 +6,8 @@
 
 namespace mmm::cluster {
 
-std::string pin_xml(
-    std::string_view id,
-    std::string_view resource,
-    const std::vector<std::string>& nodes,
-    RoleWord word)
+std::string
+pin_xml(std::string_view id, std::string_view resource, const std::vector<std::string>& nodes)
 {
     const auto name = escape_xml(id);
     auto xml =
@@ -20,9 +17,7 @@ std::string pin_xml(
             escape_xml(resource),
             "\"><rule id=\"",
             name,
-            "-rule\" role=\"",
-            word.promoted,
-            "\" score=\"-INFINITY\" boolean-op=\"and\">");
+            R"(-rule" role="Promoted" score="-INFINITY" boolean-op="and">)");
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         xml +=
             cat("<expression id=\"",

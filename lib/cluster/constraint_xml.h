@@ -9,17 +9,9 @@
 
 namespace mmm::cluster {
 
-/// The role name of a promoted instance: "Promoted", or "Master" before Pacemaker 2.1.
-struct RoleWord {
-    std::string_view promoted = "Promoted";
-};
-
 /// A location constraint that allows the resource to be promoted only on these nodes.
-std::string pin_xml(
-    std::string_view id,
-    std::string_view resource,
-    const std::vector<std::string>& nodes,
-    RoleWord word = {});
+std::string
+pin_xml(std::string_view id, std::string_view resource, const std::vector<std::string>& nodes);
 
 /// A location constraint that keeps the resource off the node.
 std::string ban_xml(std::string_view id, std::string_view resource, std::string_view node);

@@ -20,10 +20,7 @@
 namespace mmm::cluster {
 
 /// Which instances of a resource a location command applies to.
-enum class Scope {
-    all_instances,
-    promoted_only ///< "--promoted", or "--master" for a Pacemaker older than 2.1
-};
+enum class Scope { all_instances, promoted_only };
 
 /// The resource, and optionally the host, that a crm_resource command applies to.
 struct Location {

@@ -23,12 +23,8 @@ PacemakerTools::locate(std::string_view command, const Location& location, Deadl
     if (location.scope == Scope::promoted_only) {
         call.options.emplace_back("--promoted");
     }
-    auto done = run(call, deadline);
-    if (!done && done.error().code == Errc::unsupported && location.scope == Scope::promoted_only) {
-        call.options.back() = "--master";
-        done = run(call, deadline);
-    }
-    return done ? Result<>{} : Result<>{std::move(done).error()};
+    RETURN_IF_ERROR(run(call, deadline));
+    return {};
 }
 
 Result<> PacemakerTools::move_resource(const Location& location, Deadline deadline) const

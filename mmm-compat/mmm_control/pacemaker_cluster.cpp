@@ -172,13 +172,7 @@ Result<> PacemakerCluster::pin(const Pin& pin, Deadline deadline)
     if (pin.hosts.empty()) {
         return tools_.delete_location(pin.id, deadline);
     }
-    auto done = tools_.put_constraint(cluster::pin_xml(pin.id, pin.resource, pin.hosts), deadline);
-    // The configuration's schema of a Pacemaker older than 2.1 does not know "Promoted".
-    return done || done.error().code != Errc::tool_failed
-               ? done
-               : tools_.put_constraint(
-                     cluster::pin_xml(pin.id, pin.resource, pin.hosts, {.promoted = "Master"}),
-                     deadline);
+    return tools_.put_constraint(cluster::pin_xml(pin.id, pin.resource, pin.hosts), deadline);
 }
 
 Result<>

@@ -5,7 +5,6 @@
 #include "lib/base/process_lock.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/actions.h"
-#include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host_setup.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/server/check_settings.h"
@@ -72,8 +71,6 @@ ocf::Outcome reload_agent(const ocf::Call& call)
         take_new_addresses(settings_of(call.parameters), call.environment.node);
     }
     if (outcome.code == ocf::ExitCode::success && ProcessLock::holder(mond_lock_path(resource))) {
-        // An older version may have started the server.
-        note_place_of_data(settings_of(call.parameters));
         if (auto ended = end_mond(resource, call.deadline); !ended) {
             log::warning(ended.error().message);
         }

@@ -310,16 +310,7 @@ void finish_telling(const ocf::Call& call)
     log::failure(run_in_background("mmm-recorder", {}, [=] {
         const auto lock = lock_record(resource, Deadline::after({}));
         const auto term = model::WriterRecord::parse(untold->record);
-        if (!lock || !term) {
-            return;
-        }
-        // The package was upgraded right after a released version had opened the server.
-        const auto recorded =
-            term->is_written_first
-                ? Result<>()
-                : TermStore(settings).record(*term, Deadline::after(record_budget));
-        log::failure(recorded);
-        if (recorded) {
+        if (lock && term) {
             tell_move(settings, *term, *untold);
         }
     }));

@@ -37,12 +37,6 @@ TEST(APin, IsReadBackAsItWasWritten)
     EXPECT_FALSE(cib.locations[0].never) << "it keeps nothing off a node for good";
 }
 
-TEST(APin, SpeaksToAnOlderPacemakerInItsWords)
-{
-    EXPECT_THAT(
-        pin_xml("p", "c", {"M1"}, {.promoted = "Master"}), ::testing::HasSubstr("role=\"Master\""));
-}
-
 TEST(ARuleAboutNodes, IsNoPinWhenItIsAboutAnythingElse)
 {
     EXPECT_THAT(

@@ -310,20 +310,6 @@ TEST_F(PacemakerToolsTest, MovesThePromotedRoleWithALifetime)
         ElementsAre("--move --resource=mysql-clone --node=M2 --lifetime=PT120S --promoted"));
 }
 
-TEST_F(PacemakerToolsTest, SpeaksOfMasterToAPacemakerThatDoesNotKnowPromoted)
-{
-    install("crm_resource", "case \"$*\" in *--promoted*) exit 64;; esac");
-
-    EXPECT_TRUE(tools().clear_resource(
-        {.resource = "mysql-clone", .node = "", .scope = Scope::promoted_only}, soon()));
-
-    EXPECT_THAT(
-        calls(),
-        ElementsAre(
-            "--clear --resource=mysql-clone --promoted",
-            "--clear --resource=mysql-clone --master"));
-}
-
 TEST_F(PacemakerToolsTest, ReturnsTheStatusAsTheToolPrintedIt)
 {
     install("crm_mon", "echo '<pacemaker-result/>'");
