@@ -187,11 +187,12 @@ std::vector<std::string>
 missing_devices(const model::MmmConfig& config, const model::ClusterDescription& current)
 {
     std::vector<std::string> missing;
-    if (model::fences_by_watchdog(properties_of(current)) ||
-        wants_lease_fencing(config, current, false)) {
+    const auto configuration = model::in_effect(current);
+    const bool keeps_lease = std::ranges::any_of(configuration.resources, model::is_lease_device) &&
+                             wants_lease_fencing(config, current, false);
+    if (model::fences_by_watchdog(properties_of(current)) || keeps_lease) {
         return missing;
     }
-    const auto configuration = model::in_effect(current);
     for (const auto& node : model::nodes_of(config)) {
         if (devices_for(configuration, node.name).empty()) {
             missing.push_back(model::way_to_fence(node.name));

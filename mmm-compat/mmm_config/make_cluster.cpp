@@ -74,20 +74,22 @@ std::string what_next(const model::MmmConfig& config, ConfigCluster& cluster)
     const auto current =
         cib ? cluster::describe_cib(*cib) : Result<model::ClusterDescription>(cib.error());
     const auto known = current.value_or({});
-    if (!model::watchdog_of(config)) {
-        return next_step(missing_devices(config, known));
+    const auto missing = missing_devices(config, known);
+    const bool has_watchdog = model::watchdog_of(config).has_value();
+    if (!has_watchdog && !wants_lease_fencing(config, known, false)) {
+        return next_step(missing);
     }
-    if (!model::has_sbd(properties_of(known))) {
+    if (has_watchdog && !model::has_sbd(properties_of(known))) {
         return cat("next: ", restart_for_sbd, "\nthen: mmm_config apply\n");
     }
-    const auto missing = missing_devices(config, known);
     return cat(
         next_step({}),
-        missing.empty() ? ""
-                        : cat("before that, add power devices if you can, which are quicker than "
-                              "the watchdog; with IPMI for instance\n  ",
-                              join(missing, "\n  "),
-                              "\n"));
+        missing.empty()
+            ? ""
+            : cat("after that, add power devices if you can, which also fence a host that is only "
+                  "partly down, and apply again; with IPMI for instance\n  ",
+                  join(missing, "\n  "),
+                  "\n"));
 }
 
 ClusterCommand authentication(const model::MmmConfig& config, std::vector<std::string> machines)

@@ -67,11 +67,8 @@ class HostsWithoutACluster(APrimaryOfItsOwnKind):
         early = self.start_site()
         before = self.sql("M1", f"SELECT {OF_THE_SITE}")
         self.shell("M1", f"sed -i 's/^max_silence.*/max_silence 10/' {DESCRIPTION}")
-        status, told = self.told("M1", *APPLY)
-        self.assertEqual(status, 1, told)
-        self.assertIn("pcs stonith create power-slave1 ", told)
-        self.make_the_fencing_device()
         self.run_on("M1", *APPLY, within=600)
+        self.assertIn("by mmm-lease", self.told("M1", "mmm_control", "status")[1])
         self.assert_is_taken_over(early, before)
 
 

@@ -27,8 +27,8 @@ def await_failover(scene):
     """By the client's log, since the old writer may still have its address, and think itself writable."""
     next_writer = scene.sql(scene.other, "SELECT @@server_id")
     began = time.monotonic()
-    scene.wait_for(f"writes on {scene.other}",
-                   lambda: [at for server, at in scene.run.acknowledged_by() if server == next_writer and at > began][20:], 60)
+    scene.wait_for(f"writes on {scene.other}", lambda: [
+        at for server, at in scene.run.acknowledged_by() if server == next_writer and at > began][20:], 60)
 
 
 def await_return(scene, node):
@@ -145,12 +145,13 @@ def without_a_switch_replicas_are_lost(scene):
 
 @by_lease(moves=range(0, 2), longest=1.5, servers=(MARIADB,))
 def without_a_switch_ordinary_work_trips_no_lease(scene):
-    """mmm_mond is killed and upgraded, Corosync pauses for 2 s, the processors are busy, and in maintenance all daemons restart."""
+    """mmm_mond is killed and upgraded, Corosync pauses for 2 s, the processors are busy, and in maintenance all
+    daemons restart."""
     writer, mond = scene.writer_, "/usr/lib/mmm-ha/mmm_mond"
     logged = scene.lab("logs", writer).count("the lease has run out")
     busy = "for i in $(seq 20); do timeout 6 sh -c 'while :; do :; done' & done; wait"
-    for work in ("pkill -KILL -x mmm_mond", f"cp -p {mond} {mond}.new && mv {mond}.new {mond}", "pkill -KILL -x mmm-lease",
-                 "pkill -STOP -x corosync; sleep 2; pkill -CONT -x corosync", busy):
+    for work in ("pkill -KILL -x mmm_mond", f"cp -p {mond} {mond}.new && mv {mond}.new {mond}",
+                 "pkill -KILL -x mmm-lease", "pkill -STOP -x corosync; sleep 2; pkill -CONT -x corosync", busy):
         await_leases(scene)
         scene.shell(writer, work)
         scene.writes_for(5)
@@ -171,8 +172,9 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
 def without_a_switch_mmm_mond_stands_still(scene):
     """The writer's lease runs out, and clients wait until a monitor has started the daemon anew."""
     await_leases(scene)
+    before = scene.lab("logs", scene.writer_).count("has not renewed the lease")
     scene.shell(scene.writer_, "pkill -STOP -x 'mmm_mond|mmm-lease'")
-    scene.logs(scene.writer_, "has not renewed the lease", before=scene.lab("logs", scene.writer_).count("has not renewed"))
+    scene.logs(scene.writer_, "has not renewed the lease", before=before)
     scene.writes_go_on()
 
 
@@ -182,7 +184,9 @@ def without_a_switch_the_other_master_loses_its_power(scene):
     host.power_off_the_other_masters_host(scene)
 
 
-for act, moves in ((without_a_switch_the_writers_host_loses_its_power, 1), (without_a_switch_only_clients_reach_the_writer, 1),
-                   (without_a_switch_the_writers_host_stands_still, 1), (without_a_switch_the_other_master_loses_its_power, 0)):
+for act, moves in ((without_a_switch_the_writers_host_loses_its_power, 1),
+                   (without_a_switch_only_clients_reach_the_writer, 1),
+                   (without_a_switch_the_writers_host_stands_still, 1),
+                   (without_a_switch_the_other_master_loses_its_power, 0)):
     enter_again(act, "with-a-voter", __name__, lab=WITH_A_VOTER, servers=BOTH, moves=moves, longest=12, timeouts=True,
                 cancel_ms=CANCEL_MS)

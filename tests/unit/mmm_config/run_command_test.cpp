@@ -110,7 +110,8 @@ protected:
 TEST_F(TheProgram, SaysInJsonWhetherApplyChangesAnything)
 {
     EXPECT_THAT(
-        run_on("apply --json --yes").text, StartsWith(R"({"event":"failed","changed":false,)"));
+        run("apply --json --yes --config-dir /nowhere").text,
+        StartsWith(R"({"event":"failed","changed":false,)"));
     cluster.add_fencing();
     EXPECT_EQ(run_on("apply --json").exit_status, exit_usage);
     EXPECT_THAT(
