@@ -3,6 +3,7 @@
 """docs/fencing.md, typed on fresh hosts: two hosts with a third vote, and fencing by watchdog. The fault catalogue has their
 cuts and power losses (tests/faults/third_vote.py)."""
 import os
+import re
 import time
 import unittest
 
@@ -97,7 +98,8 @@ class WithAVoterAndAWatchdog(TwoHosts):
             self.lab("net", writer, "cut")
             # With lossless a voter that counted as a host would be a gap in the proof.
             self.wait(f"writer={other}", 90)
-            self.assertRegex(self.lab("status"), rf"(?m)^{writer} +\S+ +off ")
+            # The lease has fenced it, and the watchdog resets it all the same.
+            self.wait_for("the watchdog", lambda: re.search(rf"(?m)^{writer} +\S+ +off ", self.lab("status")))
             self.lab("net", writer, "heal")
             self.lab("power", writer, "on")
             self.wait_until_whole()  # commits do not wait for this replica: without_replica=continue

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/failure_expiry.h"
 #include "lib/model/cluster/fence_devices.h"
 #include "lib/model/stored/stored_state.h"
 

@@ -58,6 +58,9 @@ public:
               &Look::find_use,         &Look::find_semi_sync,  &Look::find_taken_users,
               &Look::find_certificates}) {
             if (const auto done = (this->*step)(); !done) {
+                // The cluster may have stopped the server of a host that joins during the survey.
+                found_.is_stopped |=
+                    situation_.has_cluster && situation_.server_id != 0 && !ask("SELECT 1");
                 found_.situation = done.error();
                 return std::move(found_);
             }

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/failure_expiry.h"
 
 #include <algorithm>
 #include <cstdint>

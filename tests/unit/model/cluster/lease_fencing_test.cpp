@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/lease_fencing.h"
 
