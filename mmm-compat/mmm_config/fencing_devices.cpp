@@ -175,12 +175,12 @@ bool wants_lease_fencing(
 {
     const auto configuration = model::in_effect(current);
     const auto wish = config.top.text("fence_by_lease");
-    if (!wish.empty() || std::ranges::any_of(configuration.resources, model::is_lease_device)) {
-        return wish != "no";
+    if (!wish.empty() || !model::why_no_lease_fencing(config).empty()) {
+        return wish == "yes";
     }
-    return model::why_no_lease_fencing(config).empty() &&
-           model::obstacle_to_lease(configuration).empty() &&
-           (model::watchdog_of(config) || (!has_fencing(current) && !fencing_later));
+    return std::ranges::any_of(configuration.resources, model::is_lease_device) ||
+           (model::obstacle_to_lease(configuration).empty() &&
+            (model::watchdog_of(config) || (!has_fencing(current) && !fencing_later)));
 }
 
 std::vector<std::string>

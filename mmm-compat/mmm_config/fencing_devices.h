@@ -23,8 +23,8 @@ model::NameValues properties_of(const model::ClusterDescription& description);
 /// By a device of the site, or by a watchdog.
 bool has_fencing(const model::ClusterDescription& current);
 
-/// As the description says. Where it is silent, a device of this kind stays, and one is added if it
-/// can work and the cluster has a watchdog, or has no fencing and is not promised any for later.
+/// As the description says. Where it is silent and allows the device, one that is there stays. One
+/// is added if the cluster has a watchdog, or has no fencing and is not promised any for later.
 bool wants_lease_fencing(
     const model::MmmConfig& config, const model::ClusterDescription& current, bool fencing_later);
 

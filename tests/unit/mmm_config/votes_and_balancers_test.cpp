@@ -234,6 +234,7 @@ TEST(TheLease, IsAddedToPowerDevicesOnlyOnRequestAndNeverWithoutAThirdNode)
         fencing_steps(with_line("fence_by_lease yes"), current),
         Contains("+ fencing levels of s: mmm-lease, then ipmi"));
     current.resources.push_back({"mmm-lease", "stonith:fence_mmm_lease"});
+    EXPECT_FALSE(wants_lease_fencing(described("").config, current, false)) << "a slave is removed";
     EXPECT_THAT(
         fencing_steps(with_line("fence_by_lease no"), current),
         ElementsAre("- fencing device mmm-lease"));
