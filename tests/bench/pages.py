@@ -11,8 +11,8 @@ from support.lab_cluster import REPOSITORY
 PERFORMANCE = pathlib.Path(REPOSITORY, "docs", "performance.md")
 README = pathlib.Path(REPOSITORY, "README.md")
 SYSTEMS = ("mmm-ha", "Galera, tuned", "Group Replication, tuned")
-AT_FULL_LOAD = "host lost at full load"
-COLUMNS = ("switchover", "server killed", "server frozen", "host lost", AT_FULL_LOAD, "replica lost",
+LOST_HOST = ("host lost at rest", "host lost at full load")
+COLUMNS = ("switchover", "server killed", "server frozen", *LOST_HOST, "replica lost",
            "failed requests in a switchover")
 
 
@@ -55,7 +55,7 @@ def rivals_in_short():
     (title, rivals), = measured("rivals").items()
     loaded, = measured("load").values()
     return table([title, *COLUMNS],
-                 [[name, *(rounded((loaded if column == AT_FULL_LOAD else rivals)[name][column]) for column in COLUMNS)]
+                 [[name, *(rounded((loaded if column in LOST_HOST else rivals)[name][column]) for column in COLUMNS)]
                   for name in SYSTEMS])
 
 

@@ -32,7 +32,7 @@ def block_behind(words):
     """The commands of README's block behind these words."""
     with open(os.path.join(REPOSITORY, "README.md"), encoding="utf-8") as file:
         block = re.search(rf"{re.escape(words)}.*?```console\n(.*?)```", file.read(), re.DOTALL)[1]
-    return [line.removeprefix("# ") for line in block.splitlines()]
+    return [line.removeprefix("# ") for line in block.splitlines() if line.startswith("# ")]
 
 
 @in_the_long_run
