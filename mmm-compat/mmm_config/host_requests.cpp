@@ -70,7 +70,7 @@ Result<> send_request(
     auto parameters = request.database.parameters;
     parameters["work"] = request.work;
     parameters["transfer"] = attempt;
-    parameters["to"] = "-"; // no host, so that an older agent refuses, and copies no data
+    parameters["to"] = "-"; // the agent requires it, but no host gets data
     parameters["database"] = request.database.id;
     parameters["hosts"] = join(request.hosts, " ");
     const auto earlier = requests_in(cib);

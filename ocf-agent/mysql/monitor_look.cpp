@@ -123,7 +123,7 @@ void tend_host(
         log::failure(
             change_role(resource, [&](model::Role& role) { role.is_seen_open(self.name); }));
         finish_telling(call);
-        // For the writer's address: an older version of this agent may have opened the server.
+        // For the writer's address: Pacemaker promotes no server that a probe found writable.
         if (call.environment.expects_promoted() && !ocf::is_server_open(resource)) {
             ocf::note_open_server(resource);
         }

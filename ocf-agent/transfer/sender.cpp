@@ -188,7 +188,7 @@ Result<> give_data(const Order& order, const TransferCluster& cluster, const Sto
         },
         order.limit_rate,
         stopped);
-    if (sent) { // a host of an older version does not listen any more
+    if (sent) { // the receiver fails without this list
         const auto after = before ? copies::read_inventory(server->datadir) : before;
         static_cast<void>(
             after ? send_tables(*stream, before->lasting_until(*after))

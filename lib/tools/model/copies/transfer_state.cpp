@@ -85,13 +85,6 @@ std::string transfer_ban(std::string_view host)
     return cat(ban_prefix, host);
 }
 
-std::optional<std::string> host_of_transfer_ban(std::string_view constraint)
-{
-    return constraint.starts_with(ban_prefix)
-               ? std::optional(std::string(constraint.substr(ban_prefix.size())))
-               : std::nullopt;
-}
-
 std::string describe(const TransferState& state)
 {
     switch (state.phase) {

@@ -71,9 +71,6 @@ std::vector<std::string> transfer_resources(std::string_view host);
 /// Pacemaker's own tools, which all versions take for something that ends.
 std::string transfer_ban(std::string_view host);
 
-/// The host of such a constraint.
-std::optional<std::string> host_of_transfer_ban(std::string_view constraint);
-
 /// "gets the data of M2: 43 % of 12.4 GiB, 95.0 MiB/s, 2 min left".
 std::string describe(const TransferState& state);
 

@@ -231,20 +231,17 @@ std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause 
     return way_to_a_replica(at) + way_without_a_replica(at, host);
 }
 
-/// An older agent gives only the reason.
 void check_commits(Review& at, const Host& host)
 {
     const auto& wait = host.commit_wait;
-    if (!wait && !(host.promoted && host.why() == HostReason::stuck_commits)) {
+    if (!wait) {
         return;
     }
-    const auto reason =
-        wait ? make_reason(HostReason::stuck_commits, describe(*wait)).text : host.reason;
-    const auto since = wait ? cat("; they have waited since ", at.local_time(wait->since)) : "";
+    const auto reason = make_reason(HostReason::stuck_commits, describe(*wait)).text;
     auto& found = at.add(
         {"writer",
-         cat(host.name, ": ", reason, since),
-         way_to_commit(at, host, wait ? wait->cause : CommitWait::Cause::no_replica)});
+         cat(host.name, ": ", reason, "; they have waited since ", at.local_time(wait->since)),
+         way_to_commit(at, host, wait->cause)});
     found.headline = at.writer_but("its commits are blocked");
     found.shown = cat("host ", host.name, ": ", reason);
 }

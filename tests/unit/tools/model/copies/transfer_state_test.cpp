@@ -65,12 +65,6 @@ TEST(ADuration, HasAUnitThatSuitsIt)
     EXPECT_EQ(duration_text(12000), "3 h 20 min");
 }
 
-TEST(ABanOfATransfer, TellsItsHost)
-{
-    EXPECT_EQ(host_of_transfer_ban(transfer_ban("slave1")), "slave1");
-    EXPECT_FALSE(host_of_transfer_ban("cli-ban-mysql-clone-on-slave1"));
-}
-
 TEST(WhatAHostSaysBeforeATransfer, IsReadAsItWasWritten)
 {
     const TransferLook look{
