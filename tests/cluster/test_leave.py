@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""mmm_config leave under writes: refused, killed, finished, and undone. Only with MMM_EVERYTHING=1."""
+"""mmm_config leave under writes. With MMM_EVERYTHING=1 it is also refused, killed, and undone."""
 import json
 import pathlib
 import time
@@ -14,14 +14,38 @@ from support.restores import in_the_long_run
 RATE = 20
 
 
-@in_the_long_run
-class LeavingMariadb(ChoreTest):
+class Leaving(ChoreTest):
     lab_arguments = ("--durability", "lossless")
     unit = "mariadb"
 
     def leave(self, *options):
         return self.run_on("slave1", "mmm_config", "leave", *options, within=300)
 
+    def assert_plain(self, writer):
+        for node in NODES:
+            self.run_on(node, "systemctl", "is-active", self.unit)
+            self.assertEqual(self.sql(node, "SELECT @@read_only, @@event_scheduler").split(),
+                             ["0", "ON"] if node == writer else ["1", "OFF"])
+            if node != writer:
+                self.assert_replicates(node, writer)
+        self.assertEqual(self.sql(writer, "SHOW SLAVE STATUS"), "")
+        with self.writes(RATE, to=ADDRESSES[writer]) as run:
+            self.wait_for_writes(run, time.time())
+        self.assert_nothing_lost(run)
+
+
+class AHealthyCluster(Leaving):
+    def test_becomes_plain_replication_under_writes(self):
+        writer = self.writer()
+        with self.writes(RATE) as run:
+            self.assertIn(f"clients must now write to {writer} ({ADDRESSES[writer]}, port 3306)", self.leave("--yes"))
+        self.assert_plain(writer)
+        self.assert_nothing_lost(run)
+        self.assertNotIn('provider="mmm"', self.run_on("M1", "cibadmin", "--query", "--scope", "configuration"))
+
+
+@in_the_long_run
+class LeavingMariadb(Leaving):
     def assert_refused(self, reason, *options):
         before = self.server_starts()
         with self.assertRaisesRegex(LabError, reason):
@@ -48,18 +72,6 @@ class LeavingMariadb(ChoreTest):
             if command.process.poll() is not None:
                 self.fail(command.end())
             command.signal("KILL")
-
-    def assert_plain(self, writer):
-        for node in NODES:
-            self.run_on(node, "systemctl", "is-active", self.unit)
-            self.assertEqual(self.sql(node, "SELECT @@read_only, @@event_scheduler").split(),
-                             ["0", "ON"] if node == writer else ["1", "OFF"])
-            if node != writer:
-                self.assert_replicates(node, writer)
-        self.assertEqual(self.sql(writer, "SHOW SLAVE STATUS"), "")
-        with self.writes(RATE, to=ADDRESSES[writer]) as run:
-            self.wait_for_writes(run, time.time())
-        self.assert_nothing_lost(run)
 
     def reboot_all(self):
         """The lab's nodes start no server by themselves, so this does what systemd would."""

@@ -57,8 +57,12 @@ WRITERS_FAULTS = tuple(f"faults/{name}.mariadb-11.8" for name in (
     "the-writer-dies-during-a-planned-move",
     "power-off-writer-and-slave",
 ))
-# With the programs of this machine. Their mmm_broker finds no library there, so the agents call Pacemaker's tools.
-ON_PACEMAKER_3 = "systems/test_debian_13.OnDebian13.test_status_foretells_a_failover"
+ONLY_IN_CI = (
+    "cluster/test_second_site.OnMariadb.*",
+    "cluster/test_leave.AHealthyCluster.*",
+    # With the programs of this machine. Their mmm_broker finds no library there, so the agents call Pacemaker's tools.
+    "systems/test_debian_13.OnDebian13.test_status_foretells_a_failover",
+)
 # The rules of safety that neither a unit test nor the simulation can reach (tests/breaks).
 GUARDS = (
     "component/copies/test_restores.OfMariadb.test_names_*",
@@ -116,7 +120,7 @@ LISTS = {
     # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
     "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
            in_full(dataclasses.replace(NEW_FILES, in_background=True)), COMPONENT,
-           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(ON_PACEMAKER_3, *SHORT_CLUSTER.tests)))),
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(*ONLY_IN_CI, *SHORT_CLUSTER.tests)))),
     # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
     # The component tests run with sanitizers only; CI runs them without.
     "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS,
