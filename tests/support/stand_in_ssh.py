@@ -41,7 +41,9 @@ def _serve(listener):
 def give_ssh(test, *nodes):
     """Until the test ends, root on these nodes reaches all nodes that have power."""
     socket = os.path.join(test.folder, f"ssh-{len(os.listdir(test.folder))}")
-    threading.Thread(target=_serve, args=(multiprocessing.connection.Listener(socket),), daemon=True).start()
+    listener = multiprocessing.connection.Listener(socket)
+    test.addCleanup(listener.close)
+    threading.Thread(target=_serve, args=(listener,), daemon=True).start()
     for node in nodes:
         test.run_on(node, "sh", "-ec", 'printf %s "$1" >/usr/local/bin/ssh; chmod 755 /usr/local/bin/ssh', "sh",
                     CLIENT.format(socket=socket))
