@@ -48,11 +48,12 @@ def the_history_tells_what_a_lost_host_has_cost(scene):
 
     def outage():
         move = json.loads(scene.control("history", "--json", node=scene.other))["moves"][-1]
-        return move["to"] == scene.other and move["outage"]
+        return move["to"] == scene.other and move["outage"] and move
 
-    told, waited = scene.wait_for("the parts of the outage", outage), scene.run.interruption(began)
-    scene.note(str(told))
-    assert abs(told["total_ms"] - waited) < patient(1000), f"the client has waited {waited:.0f} ms"
+    move, waited = scene.wait_for("the parts of the outage", outage), scene.run.interruption(began)
+    scene.note(str(move["outage"]))
+    for told in (move["outage"]["total_ms"], move["interruption_ms"]):
+        assert abs(told - waited) < patient(1000), f"the history says {told} ms; the client has waited {waited:.0f} ms"
     switch_on(scene, scene.writer_)
     assert f"{scene.writer_} by power, last worked" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
 

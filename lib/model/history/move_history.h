@@ -47,7 +47,7 @@ struct MoveEntry {
     std::string to;
     std::string closed_at; ///< the old writer's GTID set when made read-only; empty if unknown
     std::string opened_at; ///< the new writer's GTID set when it became writable
-    /// The time from when the old writer became read-only, or its loss was noticed, until a commit
+    /// The time from when the old writer became read-only, or its host fell silent, until a commit
     /// could first return.
     std::optional<std::int64_t> interruption_ms;
     std::vector<std::string> possible_loss; ///< what may be missing, a line each; empty: nothing

@@ -133,6 +133,10 @@ model::MoveEntry whole_entry_of(
         if (since > 0) {
             entry.interruption_ms = std::max<std::int64_t>(opened_at_ms - since, 0);
         }
+        if (entry.outage) { // clients have also waited while nobody knew of the loss
+            entry.interruption_ms =
+                std::max(entry.interruption_ms.value_or(0), entry.outage->total_ms());
+        }
     }
     return entry;
 }

@@ -535,7 +535,7 @@ const std::array move_metrics{
     Metric{
         "mmm_last_move_interruption_seconds",
         "kind",
-        "Time from when the old writer became read-only, or its loss was noticed, until the new "
+        "Time from when the old writer became read-only, or its host fell silent, until the new "
         "writer was writable.",
         [](const Snapshot& seen, Samples& out) {
             if (!seen.moves.empty() && seen.moves.back().interruption_ms) {
