@@ -27,8 +27,9 @@ struct UnreachedWriter {
     std::vector<std::string> witnesses; ///< agreed_unreached()
     /// Another master that serves, and whose server answers the writer; empty if there is none.
     std::string candidate = {};
-    bool candidate_receives = false; ///< by a connection from before, and keeps up
-    bool replicas_have_all = false;  ///< each commit of this term has waited for one of our hosts
+    bool candidate_receives = false;  ///< by a connection from before, and keeps up
+    bool replicas_have_all = false;   ///< each commit of this term has waited for one of our hosts
+    bool is_candidate_linked = false; ///< its receiver is connected
 };
 
 struct WritersReach {

@@ -114,11 +114,14 @@ std::optional<model::WritersReach> ReachWatch::look(const ocf::Call& call)
         return std::nullopt;
     }
     add_candidate(call, std::exchange(complaint_->position, position), seen);
-    if (model::do_clients_get_in(
-            from_other_hosts(*sessions),
-            complaint_->newest_session,
-            std::chrono::duration_cast<std::chrono::seconds>(lasted),
-            seen.candidate_receives)) {
+    // The witnesses take some seconds to withdraw their complaint when a firewall opens again.
+    const bool has_reconnected = complaint_->has_candidate_lost_link && seen.is_candidate_linked;
+    complaint_->has_candidate_lost_link |= !seen.candidate.empty() && !seen.is_candidate_linked;
+    if (has_reconnected || model::do_clients_get_in(
+                               from_other_hosts(*sessions),
+                               complaint_->newest_session,
+                               std::chrono::duration_cast<std::chrono::seconds>(lasted),
+                               seen.candidate_receives)) {
         complaint_ = {
             uptime_ms(), newest_of(*sessions), position, Deadline::after(refutation_lasts)};
     }
@@ -145,6 +148,7 @@ void ReachWatch::add_candidate(
         if (host.facts && host.facts->link && host.facts->link->filter.empty() &&
             !seen.candidate_receives) {
             seen.candidate = host.name;
+            seen.is_candidate_linked = host.facts->link->receiver == model::Receiver::running;
             seen.candidate_receives =
                 host.facts->link->running() && position.is_received_by(*host.facts);
         }

@@ -33,6 +33,7 @@ private:
         std::uint64_t newest_session = 0;     ///< when it began, or was last refuted
         model::WritersPosition position = {}; ///< in the round before
         Deadline refuted_until = Deadline::after({});
+        bool has_candidate_lost_link = false; ///< in any round since then
     };
 
     std::optional<model::WritersReach> look(const ocf::Call& call);
