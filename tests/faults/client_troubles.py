@@ -69,7 +69,7 @@ def a_firewall_closes_all_servers(scene):
     for node in scene.nodes:
         close_port(scene, node)
     scene.finds("writer_unreachable")
-    scene.why_says("that login fails", within=100)
+    scene.why_says("a failover needs new connections to", within=100)
     for node in scene.nodes:
         codes = [each["code"] for each in scene.status(node)["warnings"] if each["code"] != "host_stalls"]
         assert codes in (["writer_unreachable"], ["writer_unreachable", "commits_wait"]), \

@@ -70,10 +70,10 @@ STEPS = (
     Step("replication_stopped", "mysql -e 'STOP SLAVE SQL_THREAD'", "START"),
     Step("connections_exhausted", "mysql -e 'SET GLOBAL max_connections = 20'; for i in $(seq 20); do "
          "$as_app -e 'DO SLEEP(600)' >/dev/null 2>&1 & done", "SET", on="$writer",
-         tidy="mysql -e 'KILL USER app; SET GLOBAL max_connections = 151'"),
+         tidy="mysql -e 'KILL USER app; SET GLOBAL max_connections = 100'"),
     Step("connections_scarce", "mysql -e 'SET GLOBAL max_connections = 40'; for i in $(seq 36); do "
          "$as_app -e 'DO SLEEP(600)' >/dev/null 2>&1 & done", "SET",
-         tidy="mysql -e 'KILL USER app; SET GLOBAL max_connections = 151'"),
+         tidy="mysql -e 'KILL USER app; SET GLOBAL max_connections = 100'"),
     Step("risky_setting", "mysql -e 'CREATE TABLE app.`old-words` (id INT PRIMARY KEY) ENGINE=MyISAM'; "
          "pcs resource update shop lease=22", "ALTER", on="$writer"),
     # The mark that a take-over leaves on a replica.

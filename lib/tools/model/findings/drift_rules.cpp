@@ -54,11 +54,15 @@ void check_drift(Review& at)
         }
     }
     if (!lasting.empty()) {
+        const bool is_made_by_hand = std::ranges::all_of(
+            at.seen.settings, [](const auto& each) { return each.second.description.empty(); });
         at.add(
             {"settings",
              cat("the application gets different settings from the hosts: ", join(lasting, "; ")),
-             "write the right values into <server default> of cluster.conf, or into <server HOST> "
-             "for a host that shall differ, then mmm_config apply"});
+             is_made_by_hand ? "give all hosts the same values, by SET GLOBAL and in their my.cnf"
+                             : "write the right values into <server default> of cluster.conf, or "
+                               "into <server HOST> "
+                               "for a host that shall differ, then mmm_config apply"});
     }
     if (!recent.empty()) {
         at.inform({"settings", cat("for a few minutes now, ", join(recent, "; "))});

@@ -710,6 +710,18 @@ TEST(SettingsThatDiffer, AreOneWarningUnlessTheyHaveJustChanged)
         "settings: cluster.conf is out of date on M1 and M2. Next: on slave1: mmm_config apply");
 }
 
+TEST(SettingsThatDiffer, AreMendedInMyCnfWhereNoHostHasAClusterConf)
+{
+    ALossSituation at;
+    auto seen = observe(at, "M2");
+    seen.settings["M1"] = {.series = "mariadb-10.11", .variables = {{"sql_mode", "ANSI"}}};
+    seen.settings["M2"] = {.series = "mariadb-10.11", .variables = {{"sql_mode", ""}}};
+    const auto next_step = [&] { return assess(seen, time_as_number).problems().at(0).next; };
+    EXPECT_THAT(next_step(), HasSubstr("in their my.cnf"));
+    seen.settings["M2"].description = "1";
+    EXPECT_THAT(next_step(), HasSubstr("mmm_config apply"));
+}
+
 TEST(TheBackupsOfAnyHost, AreLateOnlyOnceTheyAreSetUp)
 {
     ALossSituation at;
