@@ -53,7 +53,10 @@ void join_by_error(std::vector<Finding>& findings)
             left.push_back(&each);
         }
     }
-    std::ranges::stable_sort(left, std::greater<>(), &Finding::level);
+    // What the hosts report comes before what this program has met, so all hosts say the same.
+    std::ranges::stable_sort(left, std::greater<>(), [](const Finding* each) {
+        return std::pair{each->level(), !each->error->witnesses.empty()};
+    });
     std::set<std::size_t> repeated;
     while (!left.empty()) {
         const auto group = take_group(left);

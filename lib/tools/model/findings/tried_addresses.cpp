@@ -178,12 +178,16 @@ void add_troubles_of_other_addresses(Review& at)
         auto because = critical_codes(at);
         because.insert(because.end(), {"host_offline", "server_down", "login_fails"});
         if (!silence.hosts.empty()) {
+            const auto error = error_at(at, about, silence.error, silence.hosts);
+            const auto cause = cause_of_error(error.number);
             at.add({subject,
                     cat("an address does not serve new clients: ", silence.words),
-                    "check the network and the firewalls, and whether another machine has the "
-                    "address",
+                    is_of_account(cause) || is_of_server(cause)
+                        ? step_for_error(error.number, error.server)
+                        : "check the network and the firewalls, and whether another machine has "
+                          "the address",
                     because})
-                .error = error_at(at, about, silence.error, silence.hosts);
+                .error = error;
         }
     };
     if (const auto* writer = at.roles.find_host(at.roles.writer());

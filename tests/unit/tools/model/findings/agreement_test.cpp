@@ -311,6 +311,29 @@ TEST(OneError, ThatEveryCheckMeetsIsOneShortFindingWithTheStepOfItsNumber)
     }
 }
 
+TEST(OneError, IsToldInTheWordsOfAHostEvenIfTheDisplayMeetsItToo)
+{
+    const Error error{Errc::access_denied, "denied", 1045};
+    ALossSituation at;
+    auto& server = at.server("M2");
+    server.facts.reset();
+    server.denied = true;
+    server.error = error.message;
+    server.error_number = error.number;
+    EXPECT_THAT(
+        problems_after({{"slave1", doubt_of_login("M2", "mmm_agent", error, "file")}}, at),
+        HasSubstr("login_fails slave1: a failover needs a new login to M2"));
+}
+
+TEST(AnAddressThatServesNobody, BlamesTheFirewallsUnlessTheServerHasRefused)
+{
+    const auto after = [](unsigned number) {
+        return problems_after({{"slave1", Doubt{Trouble::unserved, "no", {}, "M1", number}}});
+    };
+    EXPECT_THAT(after(2003), HasSubstr("Next: check the network and the firewalls"));
+    EXPECT_THAT(after(1045), HasSubstr("Next: give the account on M1 the password"));
+}
+
 TEST(TwoErrors, AreTwoFindingsUnlessOneHostGetsTheSameFromAll)
 {
     const auto count_after = [](unsigned at_writer, unsigned at_candidate) {
