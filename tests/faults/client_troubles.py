@@ -76,6 +76,7 @@ def a_firewall_closes_all_servers(scene):
             scene.control("why", node=node)
     for node in scene.nodes:
         accept_in_node(scene, node)
+    scene.why_is_silent_on("never could")  # a host that has just started tries such an address once a minute
 
 
 @scenario(longest=5)
