@@ -168,7 +168,7 @@ BREAKS = (
           (("lib/model/writer/host_lease.cpp", "until_ms = asked_ms + length.count();",
             "until_ms = asked_ms + 9 * length.count();"),)),
     Break("fenced-host-is-not-followed", "The other hosts stop replicating with a host that is fenced by its lease.",
-          "simulation/lease.mariadb",
+          "simulation/found.fenced-writer-keeps-its-replicas",
           (("ocf-agent/mond/fenced_hosts.cpp", "done = carry_out(order, settings, deadline); !done",
             "done = deadline.passed() ? carry_out(order, settings, deadline) : Result<>(); !done"),)),
     Break("lease-ends-for-good", "A host that may have been fenced renews no lease.",
