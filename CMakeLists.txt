@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-cmake_minimum_required(VERSION 3.20)
+cmake_minimum_required(VERSION 4.4)
 
 # The only place where the version stands.
 project(mmm-ha VERSION 0.6.0 LANGUAGES CXX

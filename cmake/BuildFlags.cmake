@@ -1,4 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "mmm-ha needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+        "Name a newer one in CXX, and configure in a new folder.")
+endif()
+# There are no modules, and looking for them would read each source twice.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+
 # Many sources in one go compile in a third of the time.
 set(CMAKE_UNITY_BUILD ON CACHE BOOL "Compile many sources in one go")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24 CACHE STRING "How many sources")
@@ -14,9 +21,8 @@ endif()
 # (dpkg-buildflags, %optflags); -Werror stands only in the presets for development and in .ci/run, so that a newer
 # compiler never breaks a user's build.
 add_library(mmm_build_flags INTERFACE)
-target_compile_features(mmm_build_flags INTERFACE cxx_std_20)
+target_compile_features(mmm_build_flags INTERFACE cxx_std_23)
 target_compile_definitions(mmm_build_flags INTERFACE _GLIBCXX_ASSERTIONS)
-# Without -Wnull-dereference: optimised, g++ 12 sees some in its own library.
 target_compile_options(mmm_build_flags INTERFACE
     -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wold-style-cast
     -Wnon-virtual-dtor -Woverloaded-virtual -Wswitch-enum -Wundef)
@@ -50,9 +56,6 @@ endfunction()
 if(CMAKE_UNITY_BUILD)
     # Some libraries ask for -pthread, and a precompiled header needs the same options everywhere.
     target_compile_options(mmm_build_flags INTERFACE -pthread)
-    # With a precompiled header, g++ 12 warns of overflows in std::string that cannot happen.
-    target_compile_options(mmm_build_flags INTERFACE
-        "$<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds;-Wno-stringop-overflow;-Wno-stringop-overread>")
     mmm_precompile_headers(mmm_common_headers)
 endif()
 set(MMM_HEADERS mmm_common_headers)
@@ -76,6 +79,9 @@ function(mmm_program name)
     add_executable(${name} ${ARGN})
     target_link_libraries(${name} PRIVATE mmm_build_flags)
     target_compile_definitions(${name} PRIVATE MMM_VERSION="${PROJECT_VERSION}")
+    # A host's own libstdc++ may be older than the compiler's. A monitor, which is mostly the loading of libraries, also
+    # takes a quarter less this way.
+    target_link_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-static-libstdc++;-static-libgcc>")
     mmm_use_common_headers(${name})
     add_dependencies(programs ${name})
 endfunction()
@@ -89,8 +95,7 @@ macro(mmm_tool_code)
     endif()
 endmacro()
 
-# Newer versions of g++ refuse a header that was precompiled with -O2 for a source with -O1.
-if(CMAKE_UNITY_BUILD AND MMM_TOOL_FLAGS
-        AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+# g++ refuses a header that was precompiled with -O2 for a source with -O1.
+if(CMAKE_UNITY_BUILD AND MMM_TOOL_FLAGS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     mmm_precompile_headers(mmm_tool_headers ${MMM_TOOL_FLAGS})
 endif()

@@ -13,8 +13,6 @@ function(mmm_agent name)
     target_link_libraries(ocf_${name}_actions PUBLIC mmm_ocf ${AGENT_LIBRARIES})
     mmm_program(ocf_${name} main.cpp)
     target_link_libraries(ocf_${name} PRIVATE ocf_${name}_actions)
-    # A monitor is mostly loading of libraries: without libstdc++ it takes a quarter less.
-    target_link_options(ocf_${name} PRIVATE -static-libstdc++ -static-libgcc)
     set_target_properties(ocf_${name} PROPERTIES
         OUTPUT_NAME ${name} RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/ocf/${MMM_OCF_PROVIDER})
     install(TARGETS ocf_${name} DESTINATION ${MMM_OCF_AGENT_DIR})

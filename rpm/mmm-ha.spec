@@ -10,6 +10,8 @@
 
 # The unit tests, as Debian's build runs them; --without check leaves them out.
 %bcond_without check
+# --with own_toolchain takes GCC and CMake from PATH, where the system's packages are too old.
+%bcond_with own_toolchain
 
 Name:           mmm-ha
 Version:        0.6.0
@@ -20,9 +22,8 @@ License:        GPL-2.0-or-later
 Source0:        %{name}-%{version}.tar.gz
 
 BuildRequires:  cli11-devel >= 2.1
-BuildRequires:  cmake >= 3.20
+BuildRequires:  cmake-rpm-macros
 BuildRequires:  corosynclib-devel
-BuildRequires:  gcc-c++ >= 11
 BuildRequires:  libmicrohttpd-devel >= 1:0.9.71
 BuildRequires:  libnl3-devel
 BuildRequires:  libqb-devel
@@ -38,6 +39,10 @@ BuildRequires:  openssl-devel >= 1:3
 BuildRequires:  scdoc
 BuildRequires:  systemd-rpm-macros
 BuildRequires:  zlib-devel
+%if %{without own_toolchain}
+BuildRequires:  cmake >= 4.4
+BuildRequires:  gcc-c++ >= 16
+%endif
 %if %{with check}
 BuildRequires:  gmock-devel >= 1.11
 BuildRequires:  gtest-devel >= 1.11

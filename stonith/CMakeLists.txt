@@ -4,7 +4,6 @@ mmm_library(fence_mmm_actions evidence.cpp fence_actions.cpp metadata.cpp option
 target_link_libraries(fence_mmm_actions PUBLIC mmm_base mmm_icmp)
 mmm_program(fence_mmm main.cpp)
 target_link_libraries(fence_mmm PRIVATE fence_mmm_actions)
-target_link_options(fence_mmm PRIVATE -static-libstdc++ -static-libgcc)
 install(TARGETS fence_mmm DESTINATION ${CMAKE_INSTALL_SBINDIR})
 
 mmm_program(fence_mmm_lease lease/lease_fence.cpp lease/main.cpp)

@@ -209,7 +209,7 @@ Exit run_action(const Settings& settings)
 {
     constexpr std::array<std::string_view, 4> of_a_host{"off", "on", "reboot", "status"};
     const auto deadline = Deadline::after(settings.timeout);
-    if (std::ranges::find(of_a_host, settings.action) != of_a_host.end()) {
+    if (std::ranges::contains(of_a_host, settings.action)) {
         return act_on_host(settings, deadline);
     }
     if (settings.action == "monitor" || settings.action == "validate-all") {

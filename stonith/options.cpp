@@ -197,9 +197,7 @@ Result<> read_ways(const Values& values, Settings& settings)
             text,
             "name at least one way to see that a host is gone: ping, port, probe, status");
     }
-    const auto wants = [&](Way way) {
-        return std::ranges::find(settings.verify, way) != settings.verify.end();
-    };
+    const auto wants = [&](Way way) { return std::ranges::contains(settings.verify, way); };
     if (wants(Way::probe) && settings.probe_program.empty()) {
         return bad("verify", text, "probe needs the option probe_program");
     }
@@ -247,8 +245,7 @@ struct Word {
 Word parse_word(std::string_view word)
 {
     if (word.starts_with("--")) {
-        const auto name = word.substr(
-            2, word.find('=') == std::string_view::npos ? word.npos : word.find('=') - 2);
+        const auto name = word.substr(2, !word.contains('=') ? word.npos : word.find('=') - 2);
         const auto equals = word.find('=');
         return {
             find_option(name),

@@ -146,7 +146,7 @@ Evidence ask_status(const Settings& settings, Deadline deadline)
 
 bool verifies(const Settings& settings, Way way)
 {
-    return std::ranges::find(settings.verify, way) != settings.verify.end();
+    return std::ranges::contains(settings.verify, way);
 }
 
 /// By ping and port at the same time.
@@ -212,7 +212,7 @@ Look look_at(const Settings& settings, Deadline deadline)
         look.host.push_back(ask_status(settings, deadline));
         look.by_status = true;
     }
-    if (std::ranges::find(look.host, Finding::answers, &Evidence::finding) == look.host.end()) {
+    if (!std::ranges::contains(look.host, Finding::answers, &Evidence::finding)) {
         look_at_witnesses(settings, deadline, look);
     }
     return look;

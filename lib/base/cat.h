@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Builds messages out of strings and integers (std::format is absent from g++ 12).
+// Builds messages out of strings and integers.
 #pragma once
 
 #include <concepts>
@@ -27,7 +27,8 @@ public:
 
     template<std::integral Number>
 
-    requires(!std::same_as<Number, char>) explicit TextPart(Number number)
+        requires(!std::same_as<Number, char>)
+    explicit TextPart(Number number)
         : number_(static_cast<std::uint64_t>(number))
         , kind_(std::is_signed_v<Number> ? Kind::signed_number : Kind::unsigned_number)
     {

@@ -42,8 +42,8 @@ Result<> run_labelling(const std::vector<std::string>& argv)
 bool may_confine_server()
 {
     const auto is_of_server = [](const std::string& line) {
-        return line.ends_with("(enforce)") && (line.find("mysqld") != std::string::npos ||
-                                               line.find("mariadbd") != std::string::npos);
+        return line.ends_with("(enforce)") &&
+               (line.contains("mysqld") || line.contains("mariadbd"));
     };
     return has_selinux() ||
            std::ranges::any_of(

@@ -15,7 +15,7 @@ inline std::string encode_field(std::string_view text)
 {
     return percent_encode(text, [](char c) {
         constexpr std::string_view reserved = "%;=\"\\&<>";
-        return static_cast<unsigned char>(c) < 0x20 || reserved.find(c) != std::string_view::npos;
+        return static_cast<unsigned char>(c) < 0x20 || reserved.contains(c);
     });
 }
 

@@ -32,7 +32,7 @@ std::string printable_but(std::string_view text, std::string_view kept)
     std::string out;
     while (!text.empty()) {
         const auto character = first_character(text);
-        if (character.is_printable() || kept.find(text.front()) != std::string_view::npos) {
+        if (character.is_printable() || kept.contains(text.front())) {
             out += text.substr(0, character.size);
         } else {
             out += character.size == 0 ? '?' : ' ';

@@ -34,7 +34,7 @@ Fd follow_link(const Fd& directory, const Fd& link, uid_t owner, int& links)
     }
     auto target = walk_from(directory, {text.data(), static_cast<std::size_t>(size)}, links);
 
-    struct stat status {};
+    struct stat status{};
 
     if (!target.valid() || owner == 0 || owner == ::geteuid() ||
         (::fstat(target.get(), &status) == 0 && status.st_uid == owner)) {
@@ -46,14 +46,15 @@ Fd follow_link(const Fd& directory, const Fd& link, uid_t owner, int& links)
 
 Fd walk_from(const Fd& start, const std::string& path, int& links)
 {
-    Fd here(::openat(
-        start.valid() ? start.get() : AT_FDCWD,
-        path.starts_with('/') ? "/" : ".",
-        O_PATH | O_CLOEXEC));
+    Fd here(
+        ::openat(
+            start.valid() ? start.get() : AT_FDCWD,
+            path.starts_with('/') ? "/" : ".",
+            O_PATH | O_CLOEXEC));
     for (const auto& name : split(path, "/")) {
         Fd next(::openat(here.get(), name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC));
 
-        struct stat status {};
+        struct stat status{};
 
         if (!next.valid() || ::fstat(next.get(), &status) != 0) {
             return {};
@@ -74,7 +75,7 @@ Fd open_guarded(const std::string& path, int flags)
     int links = 0;
     auto found = walk_from({}, path, links);
 
-    struct stat status {};
+    struct stat status{};
 
     if (!found.valid() || ::fstat(found.get(), &status) != 0) {
         return {};

@@ -48,7 +48,7 @@ std::optional<unsigned> prefix_of_mask(const IpAddress& mask)
 std::optional<IpAddress> parse_ip_address(std::string_view text)
 {
     const std::string copy(text);
-    if (copy.find('\0') != std::string::npos) { // inet_pton() would read what is in front of it
+    if (copy.contains('\0')) { // inet_pton() would read what is in front of it
         return std::nullopt;
     }
     for (const Family family : {Family::ipv4, Family::ipv6}) {
@@ -79,7 +79,7 @@ std::string to_text(const IpAddress& address)
 
 std::optional<unsigned> parse_prefix_length(std::string_view text, Family family)
 {
-    if (family == Family::ipv4 && text.find('.') != std::string_view::npos) {
+    if (family == Family::ipv4 && text.contains('.')) {
         const auto mask = parse_ip_address(text);
         return mask ? prefix_of_mask(*mask) : std::nullopt;
     }

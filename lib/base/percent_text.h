@@ -34,7 +34,7 @@ std::string percent_encode(std::string_view text, const std::predicate<char> aut
 /// Text that was never encoded is left unchanged.
 inline std::string percent_decode(std::string_view text)
 {
-    if (text.find('%') == std::string_view::npos) {
+    if (!text.contains('%')) {
         return std::string(text);
     }
     std::string out;

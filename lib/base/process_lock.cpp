@@ -23,7 +23,7 @@ constexpr std::chrono::milliseconds process_lock_pause{5};
 /// The whole file.
 struct flock exclusive()
 {
-    struct flock lock {};
+    struct flock lock{};
 
     lock.l_type = F_WRLCK;
     lock.l_whence = SEEK_SET;
@@ -87,9 +87,9 @@ Result<> ProcessLock::end_holder(const std::string& path, Deadline deadline)
 
 bool ProcessLock::still_in_place() const
 {
-    struct stat ours {};
+    struct stat ours{};
 
-    struct stat theirs {};
+    struct stat theirs{};
 
     return ::fstat(file_.get(), &ours) == 0 && ::stat(path_.c_str(), &theirs) == 0 &&
            ours.st_dev == theirs.st_dev && ours.st_ino == theirs.st_ino;

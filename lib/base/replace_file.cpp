@@ -49,7 +49,7 @@ bool overwrite(const std::string& path, std::string text)
 {
     constexpr std::size_t block = 512; // of st_blocks
 
-    struct stat status {};
+    struct stat status{};
 
     // Other accounts may write in the directory, and could have put a link or a pipe there.
     const Fd fd(::open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Failure as a value. The names follow std::expected, which neither g++ 12 nor clang 14 offers in
-// C++20.
+// Failure as a value.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -42,50 +42,30 @@ struct Error {
     }
 };
 
-/// The value of an operation, or why there is none.
+/// The value of an operation, or why there is none. Unlike std::expected it is made from an Error
+/// as from a value, and it throws when a missing value is used, which a daemon survives.
 template<typename T = std::monostate>
-class [[nodiscard]] Result {
+class [[nodiscard]] Result : public std::expected<T, Error> {
 public:
-    using value_type = T;
-
-    Result() requires std::default_initializable<T> : state_(T{}) {}
+    Result() = default;
 
     Result(T value) // NOLINT(google-explicit-constructor): "return value;" is the point
-        : state_(std::in_place_index<0>, std::move(value))
+        : std::expected<T, Error>(std::in_place, std::move(value))
     {
     }
 
     Result(Error error) // NOLINT(google-explicit-constructor): "return Error{...};" is the point
-        : state_(std::in_place_index<1>, std::move(error))
+        : std::expected<T, Error>(std::unexpect, std::move(error))
     {
     }
 
-    [[nodiscard]] bool has_value() const { return state_.index() == 0; }
-
-    explicit operator bool() const { return has_value(); }
-
-    T& operator*() & { return std::get<0>(state_); }
-
-    const T& operator*() const& { return std::get<0>(state_); }
-
-    T&& operator*() && { return std::get<0>(std::move(state_)); }
-
-    T* operator->() { return &std::get<0>(state_); }
-
-    const T* operator->() const { return &std::get<0>(state_); }
-
-    /// The value, or `fallback` where a failure does not matter.
-    [[nodiscard]] T value_or(T fallback) const&
+    template<typename Self>
+    auto&& operator*(this Self&& self)
     {
-        return has_value() ? **this : std::move(fallback);
+        return std::forward<Self>(self).value();
     }
 
-    [[nodiscard]] const Error& error() const& { return std::get<1>(state_); }
-
-    [[nodiscard]] Error&& error() && { return std::get<1>(std::move(state_)); }
-
-private:
-    std::variant<T, Error> state_;
+    auto* operator->(this auto&& self) { return &self.value(); }
 };
 
 } // namespace mmm

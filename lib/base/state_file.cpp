@@ -52,7 +52,7 @@ std::optional<FileVersion> version_of(const std::string& path)
 {
     constexpr std::int64_t second = 1000000000;
 
-    struct stat status {};
+    struct stat status{};
 
     if (::stat(path.c_str(), &status) != 0) {
         return std::nullopt;

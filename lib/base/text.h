@@ -18,7 +18,7 @@ constexpr std::string_view blanks = " \t\r\n";
 inline std::string_view trim(std::string_view text, std::string_view characters = blanks)
 {
     const auto goes = [characters](char character) {
-        return std::ranges::find(characters, character) != characters.end();
+        return std::ranges::contains(characters, character);
     };
     while (!text.empty() && goes(text.front())) {
         text.remove_prefix(1);
@@ -33,7 +33,7 @@ inline std::string_view trim(std::string_view text, std::string_view characters 
 inline std::vector<std::string> split(std::string_view text, std::string_view separators = blanks)
 {
     const auto separates = [separators](char character) {
-        return std::find(separators.begin(), separators.end(), character) != separators.end();
+        return std::ranges::contains(separators, character);
     };
     std::vector<std::string> words;
     auto end = text.begin();
@@ -71,7 +71,7 @@ inline std::string to_lower(std::string_view text)
 
 inline bool contains(const std::vector<std::string>& list, std::string_view wanted)
 {
-    return std::find(list.begin(), list.end(), wanted) != list.end();
+    return std::ranges::contains(list, wanted);
 }
 
 /// The booleans that Pacemaker's own tools accept (crm_str_to_boolean).

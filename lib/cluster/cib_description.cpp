@@ -44,7 +44,7 @@ bool read_pairs(const XmlElement& owner, std::string_view set_name, OrderedPairs
 bool knows_children(const XmlElement& element, std::initializer_list<std::string_view> names)
 {
     return std::ranges::all_of(element.children(), [&](const auto& child) {
-        return std::ranges::find(names, child.name()) != names.end();
+        return std::ranges::contains(names, child.name());
     });
 }
 
@@ -176,29 +176,32 @@ void read_constraints(const XmlElement& constraints, ClusterDescription& into)
         if (element.name() == "rsc_location") {
             into.constraints.emplace_back(read_location(element));
         } else if (element.name() == "rsc_colocation" && element.attribute("rsc")) {
-            into.constraints.emplace_back(model::ColocationSpec{
-                .id = element.text("id"),
-                .resource = element.text("rsc"),
-                .with = element.text("with-rsc"),
-                .with_role = role_of(element.text("with-rsc-role")),
-                .score = element.text("score", "INFINITY")});
+            into.constraints.emplace_back(
+                model::ColocationSpec{
+                    .id = element.text("id"),
+                    .resource = element.text("rsc"),
+                    .with = element.text("with-rsc"),
+                    .with_role = role_of(element.text("with-rsc-role")),
+                    .score = element.text("score", "INFINITY")});
         } else if (element.name() == "rsc_ticket" && element.attribute("rsc")) {
-            into.constraints.emplace_back(model::TicketSpec{
-                .id = element.text("id"),
-                .ticket = element.text("ticket"),
-                .resource = element.text("rsc"),
-                .role = element.text("rsc-role"),
-                .loss_policy = element.text("loss-policy", "stop")});
+            into.constraints.emplace_back(
+                model::TicketSpec{
+                    .id = element.text("id"),
+                    .ticket = element.text("ticket"),
+                    .resource = element.text("rsc"),
+                    .role = element.text("rsc-role"),
+                    .loss_policy = element.text("loss-policy", "stop")});
         } else if (element.name() == "rsc_order" && element.attribute("first")) {
             const auto first_action = element.text("first-action", "start");
-            into.constraints.emplace_back(model::OrderingSpec{
-                .id = element.text("id"),
-                .first = element.text("first"),
-                .first_action = first_action,
-                .then = element.text("then"),
-                .then_action = element.text("then-action", first_action),
-                .symmetrical = is_symmetrical(element),
-                .optional = element.text("kind") == "Optional"});
+            into.constraints.emplace_back(
+                model::OrderingSpec{
+                    .id = element.text("id"),
+                    .first = element.text("first"),
+                    .first_action = first_action,
+                    .then = element.text("then"),
+                    .then_action = element.text("then-action", first_action),
+                    .symmetrical = is_symmetrical(element),
+                    .optional = element.text("kind") == "Optional"});
         }
     }
 }

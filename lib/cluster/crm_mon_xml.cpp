@@ -188,11 +188,12 @@ void read_fencing(const XmlElement& history, model::ClusterStatus& status)
         if (event.text("action") == "on" || event.text("status") == "pending") {
             continue;
         }
-        status.fencing.push_back(model::FencingEvent{
-            .node = event.text("target"),
-            .success = event.text("status") == "success",
-            .completed = parse_tool_time(event.text("completed")),
-            .is_by_hand = event.text("delegate") == "a human"});
+        status.fencing.push_back(
+            model::FencingEvent{
+                .node = event.text("target"),
+                .success = event.text("status") == "success",
+                .completed = parse_tool_time(event.text("completed")),
+                .is_by_hand = event.text("delegate") == "a human"});
     }
 }
 

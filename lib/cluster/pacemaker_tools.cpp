@@ -45,7 +45,7 @@ Result<ProgramOutput> PacemakerTools::execute(const Call& call, Deadline deadlin
     std::vector<std::string> argv;
     argv.reserve(1 + call.options.size());
     argv.push_back(cat(directory_, "/", call.tool));
-    argv.insert(argv.end(), call.options.begin(), call.options.end());
+    argv.append_range(call.options);
     auto output = run_tool_that_may_spin(argv, deadline);
     if (!output) {
         return std::move(output).error().during(cat("could not ", call.purpose));
@@ -192,7 +192,7 @@ Result<bool> PacemakerTools::is_idle(std::string_view dc, Deadline deadline) con
 {
     const auto state = read_controller_state(dc, deadline);
     RETURN_IF_ERROR(state);
-    return state->find("S_IDLE") != std::string::npos;
+    return state->contains("S_IDLE");
 }
 
 Result<bool> PacemakerTools::has_joined(std::string_view node, Deadline deadline) const
@@ -201,7 +201,7 @@ Result<bool> PacemakerTools::has_joined(std::string_view node, Deadline deadline
     RETURN_IF_ERROR(state);
     return std::ranges::any_of(
         std::array{"S_NOT_DC", "S_IDLE", "S_POLICY_ENGINE", "S_TRANSITION_ENGINE"},
-        [&](const char* joined) { return state->find(joined) != std::string::npos; });
+        [&](const char* joined) { return state->contains(joined); });
 }
 
 Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) const
@@ -234,8 +234,7 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
     const auto xml = known ? value_of(*known, "") : run(call, deadline);
     RETURN_IF_ERROR(xml);
     std::erase_if(nodes, [configured = to_lower(*xml)](const ListedNode& node) {
-        return !node.is_member &&
-               configured.find(cat(" uname=\"", to_lower(node.name), "\"")) == std::string::npos;
+        return !node.is_member && !configured.contains(cat(" uname=\"", to_lower(node.name), "\""));
     });
     forget_removed_nodes(nodes, read_corosync_file(), [](auto& node) { return node.is_member; });
     return nodes;
@@ -243,7 +242,7 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
 
 Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) const
 {
-    if (node.find('\'') != std::string_view::npos) {
+    if (node.contains('\'')) {
         return Error{
             Errc::bad_parameter,
             cat("the name of the node \"",

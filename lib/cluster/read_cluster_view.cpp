@@ -25,7 +25,7 @@ Result<model::ClusterStatus> read_cluster_status(const PacemakerTools& tools, De
     forget_removed_nodes(status->nodes, read_corosync_file(), [](const model::ClusterNode& node) {
         return node.online || node.pending || node.unclean;
     });
-    status->nodes.insert(status->nodes.end(), remote.begin(), remote.end());
+    status->nodes.append_range(remote);
     return status;
 }
 

@@ -63,7 +63,7 @@ Result<XmlDocument> XmlDocument::parse(std::string_view bytes)
     }
     // Pacemaker never writes one, and entities can only be declared there. The characters cannot
     // stand in an attribute value, where "<" is written as "&lt;".
-    if (bytes.find("<!DOCTYPE") != std::string_view::npos) {
+    if (bytes.contains("<!DOCTYPE")) {
         return Error{Errc::malformed_input, "XML with a document type is not accepted"};
     }
     const std::unique_ptr<xmlParserCtxt, FreeContext> context(xmlNewParserCtxt());

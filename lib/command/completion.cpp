@@ -38,7 +38,7 @@ struct Offer {
     Words words;
     Paths paths = Paths::none;
 
-    void add(const Words& more) { words.insert(words.end(), more.begin(), more.end()); }
+    void add(const Words& more) { words.append_range(more); }
 
     void add_values_of(const Option& option)
     {

@@ -23,7 +23,7 @@ std::vector<DataHome> data_homes(const model::ServerOptions& options, std::strin
         auto directory = model::within_datadir(whole.string(), datadir);
         auto home = std::ranges::find(homes, directory, &DataHome::directory);
         if (home != homes.end()) {
-            home->patterns.insert(home->patterns.end(), patterns.begin(), patterns.end());
+            home->patterns.append_range(patterns);
         } else if (!directory.empty()) {
             homes.push_back({std::move(directory), patterns});
         }

@@ -150,7 +150,7 @@ Result<OptionGroups> read_secret_option_file(const std::string& path, SecretFor 
     };
     const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
 
-    struct stat status {};
+    struct stat status{};
 
     if (!file.valid() || ::fstat(file.get(), &status) != 0) {
         return unusable(errno_text(errno));

@@ -44,9 +44,9 @@ void add_passwords(const Rows& accounts, std::int64_t default_days, ServerExpiri
 
 Result<ServerExpiries> read_expiries(Connection& connection, const std::vector<std::string>& users)
 {
-    const auto status =
-        connection.query("SHOW GLOBAL STATUS WHERE Variable_name IN ('Ssl_server_not_after', "
-                         "'Com_alter_user', 'Com_create_user', 'Com_grant', 'Com_rename_user')");
+    const auto status = connection.query(
+        "SHOW GLOBAL STATUS WHERE Variable_name IN ('Ssl_server_not_after', "
+        "'Com_alter_user', 'Com_create_user', 'Com_grant', 'Com_rename_user')");
     const auto variables =
         connection.query("SHOW GLOBAL VARIABLES LIKE 'default\\_password\\_lifetime'");
     if (!status || !variables) {

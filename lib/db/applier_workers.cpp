@@ -67,7 +67,7 @@ Result<model::Workers> read_workers(Connection& connection)
         const auto search = connection.query(cat("SHOW GLOBAL VARIABLES LIKE '", row_search, "'"));
         RETURN_IF_ERROR(search);
         const auto& value = search->text(0, "Value");
-        workers.hash_scan = value.find("HASH_SCAN") == std::string::npos ? "" : value;
+        workers.hash_scan = !value.contains("HASH_SCAN") ? "" : value;
     }
     return workers;
 }

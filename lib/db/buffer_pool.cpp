@@ -90,7 +90,7 @@ Result<model::Tablespaces> BufferPool::read_tablespaces()
     for (std::size_t row = 0; row < rows->size(); ++row) {
         const auto& name = rows->text(row, "name");
         const auto number = parse_number<std::uint32_t>(rows->text(row, "number")).value_or(0);
-        if (number != 0 && (!name.starts_with("innodb_") || name.find('/') != std::string::npos)) {
+        if (number != 0 && (!name.starts_with("innodb_") || name.contains('/'))) {
             spaces[name] = number;
         }
     }
@@ -115,8 +115,9 @@ Result<> BufferPool::order_warming()
 
 Result<std::string> BufferPool::read_list_path()
 {
-    const auto rows = connection_.query("SELECT @@datadir AS data, @@innodb_data_home_dir AS home, "
-                                        "@@innodb_buffer_pool_filename AS file");
+    const auto rows = connection_.query(
+        "SELECT @@datadir AS data, @@innodb_data_home_dir AS home, "
+        "@@innodb_buffer_pool_filename AS file");
     RETURN_IF_ERROR(rows);
     const std::filesystem::path data(rows->text(0, "data"));
     return (data / rows->text(0, "home") / rows->text(0, "file")).string();
@@ -217,7 +218,7 @@ Result<> BufferPool::run(std::string_view task)
         return !is_pool_task_running(now) && (now != *before || begin_by.passed());
     });
     RETURN_IF_ERROR(after);
-    if (*after == *before || after->find(" completed at ") == std::string::npos) {
+    if (*after == *before || !after->contains(" completed at ")) {
         return Error{
             Errc::query_failed,
             cat("the server has not completed the ", task, " of its pages, and says: ", *after)};

@@ -55,8 +55,9 @@ model::ClientTry try_as_client(Result<Connection> connection, const TryWork& wor
     if (!connection) {
         return {connection.error()};
     }
-    const auto server = connection->query("SELECT @@global.server_id AS id, @@global.hostname AS "
-                                          "name, @@global.read_only IN ('0', 'OFF') AS is_open");
+    const auto server = connection->query(
+        "SELECT @@global.server_id AS id, @@global.hostname AS "
+        "name, @@global.read_only IN ('0', 'OFF') AS is_open");
     if (!server) {
         return {server.error()};
     }

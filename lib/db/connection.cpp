@@ -360,7 +360,7 @@ Connection Connection::verified_if_possible(
         {"certificate", end},
         {"authorities", cat(version_of(endpoint.tls_ca).value_or(FileVersion()).written_ns)},
         {"hour", cat(wall_clock() / seconds_of_hour)}};
-    if (end.find(" 9999 ") == std::string::npos || read_state_file(failure_note) == attempt) {
+    if (!end.contains(" 9999 ") || read_state_file(failure_note) == attempt) {
         return std::move(*this);
     }
     auto strict = endpoint;

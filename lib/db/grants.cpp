@@ -13,7 +13,7 @@ std::vector<std::string> parse_privileges(const Rows& grants, std::string_view c
     std::vector<std::string> privileges;
     for (std::size_t row = 0; row < grants.size(); ++row) {
         const auto granted = model::privileges_in_grant(grants.text(row, column));
-        privileges.insert(privileges.end(), granted.begin(), granted.end());
+        privileges.append_range(granted);
     }
     return privileges;
 }

@@ -38,7 +38,7 @@ std::optional<GroupDelay> group_delay_of(const Connection& connection)
 void count_transaction(std::string_view entry, model::ShortTransactions& seen)
 {
     const auto has = [](std::string_view text, std::string_view words) {
-        return text.find(words) != std::string_view::npos;
+        return text.contains(words);
     };
     const auto head = entry.substr(0, entry.find('\n'));
     const bool is_short = has(head, " 0 sec") || has(head, " 1 sec");
@@ -106,12 +106,11 @@ std::vector<model::UnfinishedTransaction> unfinished_transactions_in(std::string
             found.push_back(
                 {.session = *session,
                  .age = std::chrono::seconds(*age),
-                 .has_changes = entry.find(", undo log entries ") != std::string_view::npos,
-                 .is_between_statements =
-                     entry.find("\nmysql tables in use") == std::string_view::npos,
+                 .has_changes = entry.contains(", undo log entries "),
+                 .is_between_statements = !entry.contains("\nmysql tables in use"),
                  .only_reads = number_behind<unsigned>(entry, ", locked ") == 0U &&
                                number_behind<unsigned>(entry, "\nmysql tables in use ") > 0U &&
-                               entry.find(", undo log entries ") == std::string_view::npos});
+                               !entry.contains(", undo log entries ")});
         }
     }
     return found;

@@ -199,11 +199,10 @@ model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
             ++stalled.sessions;
             stalled.longest = std::max(stalled.longest, seconds_in(sessions.text(row, "Time")));
             stalled.wait_for_lock = stalled.wait_for_lock || waits_for_lock;
-        } else if (const auto id =
-                       parse_number<std::uint64_t>(sessions.text(row, "Id")).value_or(own);
-                   id != own && sessions.text(row, "User") != agent &&
-                   is_client_session(sessions, row) && runs_statement(sessions, row) &&
-                   lock_in(state) == Lock::none) {
+        } else if (
+            const auto id = parse_number<std::uint64_t>(sessions.text(row, "Id")).value_or(own);
+            id != own && sessions.text(row, "User") != agent && is_client_session(sessions, row) &&
+            runs_statement(sessions, row) && lock_in(state) == Lock::none) {
             stalled.others.push_back(
                 {.session = id,
                  .client = client_in(sessions, row),
@@ -216,9 +215,9 @@ model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
 
 Result<bool> has_large_commit(Connection& connection, const Rows& sessions)
 {
-    const auto large =
-        connection.query("SELECT trx_mysql_thread_id AS session FROM information_schema.INNODB_TRX "
-                         "WHERE trx_rows_modified >= 5000");
+    const auto large = connection.query(
+        "SELECT trx_mysql_thread_id AS session FROM information_schema.INNODB_TRX "
+        "WHERE trx_rows_modified >= 5000");
     RETURN_IF_ERROR(large);
     for (std::size_t i = 0; i < large->size(); ++i) {
         const auto row = row_with(sessions, "Id", large->text(i, "session"));
@@ -281,8 +280,9 @@ void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& tra
         }
         if (!is_applier(row_with(sessions, "Id", transactions.text(row, "session")))) {
             look.wait = {waited, true};
-        } else if (auto holder = likely_holder({waited, true}, sessions, transactions);
-                   !holder.empty()) { // otherwise one worker waits for another
+        } else if (
+            auto holder = likely_holder({waited, true}, sessions, transactions);
+            !holder.empty()) { // otherwise one worker waits for another
             look.applier_waits_for = std::move(holder);
         }
     }
@@ -293,9 +293,9 @@ void add_sessions(model::ClientLook& look, const Rows& sessions, const Rows& tra
 
 Result<model::ClientLook> read_client_look(Connection& connection)
 {
-    const auto variables =
-        connection.query("SELECT @@global.max_connections AS most, @@global.read_only AS closed, "
-                         "@@global.event_scheduler AS events");
+    const auto variables = connection.query(
+        "SELECT @@global.max_connections AS most, @@global.read_only AS closed, "
+        "@@global.event_scheduler AS events");
     RETURN_IF_ERROR(variables);
     const auto& closed = variables->text(0, "closed");
     const bool is_writer = closed == "0" || closed == "OFF";
@@ -344,8 +344,9 @@ Result<model::ClientLook> read_client_look(Connection& connection)
 
 Result<LogLocations> read_log_locations(Connection& connection)
 {
-    const auto rows = connection.query("SELECT @@global.log_bin_basename AS base, @@global.datadir "
-                                       "AS data, @@global.innodb_log_group_home_dir AS redo");
+    const auto rows = connection.query(
+        "SELECT @@global.log_bin_basename AS base, @@global.datadir "
+        "AS data, @@global.innodb_log_group_home_dir AS redo");
     RETURN_IF_ERROR(rows);
     return LogLocations{
         rows->text(0, "base"),

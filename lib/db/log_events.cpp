@@ -59,8 +59,7 @@ Result<std::vector<model::LogEvent>> read_log_events(
     if (!rows) {
         auto error = std::move(rows).error();
         if (connection.last_error_number() == error_when_showing_events) {
-            error.code = error.message.find(no_such_log) != std::string::npos ? Errc::conflict
-                                                                              : Errc::refused;
+            error.code = error.message.contains(no_such_log) ? Errc::conflict : Errc::refused;
         }
         return std::move(error).during(cat("reading the log from ", from.to_text(), " on"));
     }
@@ -93,12 +92,12 @@ std::string_view log_end_statement(std::string_view server_version)
 
 Result<BinaryLog> read_binary_log(Connection& connection)
 {
-    auto rows =
-        connection.query("SELECT @@global.log_bin_basename AS base, @@global.sync_binlog = 1 AND"
-                         " @@global.innodb_flush_log_at_trx_commit = 1 AS synced,"
-                         " @@global.sync_relay_log = 1 AS relay_synced,"
-                         " @@global.relay_log_basename AS relay_base,"
-                         " @@global.innodb_flush_log_at_trx_commit = 0 AS in_memory");
+    auto rows = connection.query(
+        "SELECT @@global.log_bin_basename AS base, @@global.sync_binlog = 1 AND"
+        " @@global.innodb_flush_log_at_trx_commit = 1 AS synced,"
+        " @@global.sync_relay_log = 1 AS relay_synced,"
+        " @@global.relay_log_basename AS relay_base,"
+        " @@global.innodb_flush_log_at_trx_commit = 0 AS in_memory");
     if (!rows) {
         return std::move(rows).error().during("finding the binary log's files");
     }

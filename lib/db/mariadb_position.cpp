@@ -114,7 +114,7 @@ Result<> forget_taken_back(Connection& connection, const std::vector<std::string
     // Of a domain that the log knows nothing of, nothing else tells what is true.
     const auto right = noted->only([&](std::uint32_t domain, std::uint32_t server) {
         const auto gtid = cat(domain, "-", server, "-", noted->domains().at(domain).sequence);
-        return logged->domains().contains(domain) || std::ranges::find(gtids, gtid) == gtids.end();
+        return logged->domains().contains(domain) || !std::ranges::contains(gtids, gtid);
     });
     return !*corrected && right == *noted
                ? Result<>()

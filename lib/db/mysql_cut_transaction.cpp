@@ -47,7 +47,7 @@ std::optional<RelayLogProgress> read_progress(Connection& connection, const Mysq
         cat(column(dialect.source_column, "_Log_File"), ":", read),
         {column("Relay_Log_File"),
          parse_number<std::uint64_t>(column("Relay_Log_Pos")).value_or(0)},
-        state.find("read all relay log") != std::string::npos,
+        state.contains("read all relay log"),
         received && executed && executed->covers(*received)};
 }
 

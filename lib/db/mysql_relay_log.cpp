@@ -31,7 +31,7 @@ Result<std::vector<RelayLogFile>> list_files(Connection& connection, Deadline de
                 own_channel_of(connection.server_version())));
         if (events) {
             files.push_back({name, previous_gtids(*events)});
-        } else if (events.error().message.find(no_such_log) != std::string::npos) {
+        } else if (events.error().message.contains(no_such_log)) {
             break;
         } else if (connection.last_error_number() == no_such_log_event) {
             files.push_back({name, std::nullopt}); // it was torn right at its beginning

@@ -260,9 +260,9 @@ Result<model::ServerSettings> MysqlServer::read_variables()
     }
     add_filters(*status, settings.variables);
     if (dialect_.has_filter_table) {
-        auto filters =
-            connection().query("SELECT FILTER_NAME AS Variable_name, FILTER_RULE AS Value"
-                               " FROM performance_schema.replication_applier_global_filters");
+        auto filters = connection().query(
+            "SELECT FILTER_NAME AS Variable_name, FILTER_RULE AS Value"
+            " FROM performance_schema.replication_applier_global_filters");
         // An account of 5.7 has no such privilege after the upgrade.
         if (!filters && connection().last_error_number() == table_access_denied) {
             settings.unread.push_back(cat("the replication filters: ", filters.error().message));
@@ -275,8 +275,9 @@ Result<model::ServerSettings> MysqlServer::read_variables()
         }
     }
     if (dialect_.has_filter_table) { // SET PERSIST is as old
-        const auto stored = connection().query("SELECT VARIABLE_NAME AS name, VARIABLE_VALUE AS "
-                                               "value FROM performance_schema.persisted_variables");
+        const auto stored = connection().query(
+            "SELECT VARIABLE_NAME AS name, VARIABLE_VALUE AS "
+            "value FROM performance_schema.persisted_variables");
         if (!stored) {
             settings.unread.push_back(cat("what SET PERSIST has stored: ", stored.error().message));
         }

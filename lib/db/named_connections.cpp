@@ -57,7 +57,7 @@ Result<> execute_in_a_pause(
 /// `concerns` chooses the named connections for whose sake the change needs a pause. Without such a
 /// connection nothing is done, and the result is false.
 Result<bool> switch_in_a_pause(
-    Connection& connection, bool NamedConnection::*concerns, std::string_view variable, bool is_on)
+    Connection& connection, bool NamedConnection::* concerns, std::string_view variable, bool is_on)
 {
     const auto named = list_named(connection);
     if (!named || std::ranges::none_of(*named, concerns)) {

@@ -28,7 +28,7 @@ inline std::vector<std::uint8_t> query_packet(std::string_view statement)
         static_cast<std::uint8_t>(length >> 16U),
         0,
         query_command};
-    packet.insert(packet.end(), statement.begin(), statement.end());
+    packet.append_range(statement);
     return packet;
 }
 

@@ -72,12 +72,12 @@ Result<> read_cascades_to_virtual(Connection& connection, model::ServerSettings&
         return {};
     }
     // InnoDB's flags: 15 is CASCADE or SET NULL of any kind, and 128 an index on a virtual column.
-    const auto rows =
-        connection.query("SELECT DISTINCT REPLACE(t.NAME, '/', '.') AS name FROM "
-                         "information_schema.INNODB_SYS_INDEXES i"
-                         " JOIN information_schema.INNODB_SYS_TABLES t USING (TABLE_ID)"
-                         " JOIN information_schema.INNODB_SYS_FOREIGN f ON f.FOR_NAME = t.NAME"
-                         " WHERE i.TYPE & 128 AND f.TYPE & 15 ORDER BY 1");
+    const auto rows = connection.query(
+        "SELECT DISTINCT REPLACE(t.NAME, '/', '.') AS name FROM "
+        "information_schema.INNODB_SYS_INDEXES i"
+        " JOIN information_schema.INNODB_SYS_TABLES t USING (TABLE_ID)"
+        " JOIN information_schema.INNODB_SYS_FOREIGN f ON f.FOR_NAME = t.NAME"
+        " WHERE i.TYPE & 128 AND f.TYPE & 15 ORDER BY 1");
     if (!rows) {
         return Error(rows.error()).during("looking for indexes on virtual columns");
     }

@@ -57,7 +57,7 @@ Result<bool> scan_relay_log_file(
             position = scan.add(from.file, *events);
             continue;
         }
-        if (events.error().message.find(no_such_log) != std::string::npos) {
+        if (events.error().message.contains(no_such_log)) {
             return false;
         }
         if (connection.last_error_number() != no_such_log_event) {

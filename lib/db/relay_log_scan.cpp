@@ -92,7 +92,7 @@ void RelayLogScan::add_query(std::string_view statement)
 void RelayLogScan::begin_transaction(const model::LogPlace& place, std::string_view info)
 {
     if (auto transaction = model::Transactions::begun_by(info)) {
-        const bool of_mysql = info.find("GTID_NEXT") != std::string_view::npos;
+        const bool of_mysql = info.contains("GTID_NEXT");
         const bool single_statement = of_mysql || !info.starts_with("BEGIN ");
         open_ = Open{place, std::move(*transaction), single_statement, !of_mysql};
     }

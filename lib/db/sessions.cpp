@@ -60,8 +60,8 @@ bool may_be_committing(const Rows& sessions, std::size_t row)
 {
     const auto state = to_lower(sessions.text(row, "State"));
     const bool reads = is_query(sessions, row);
-    return runs_statement(sessions, row) && (!reads || state == "commit" || state == "query end" ||
-                                             state.find("semi-sync") != std::string::npos);
+    return runs_statement(sessions, row) &&
+           (!reads || state == "commit" || state == "query end" || state.contains("semi-sync"));
 }
 
 bool is_local_host(std::string_view host)
@@ -101,7 +101,7 @@ std::string longest_work_of_applier(const Rows& sessions)
         const auto& state = sessions.text(row, "State");
         const auto words = to_lower(state);
         const bool rests = (words.starts_with("waiting for") && !words.ends_with(" lock")) ||
-                           words.find("has read all relay log") != std::string::npos ||
+                           words.contains("has read all relay log") ||
                            words.starts_with("queueing") || words.starts_with("connecting") ||
                            sessions.text(row, "Command") == "Daemon";
         const auto time = parse_number<std::int64_t>(sessions.text(row, "Time")).value_or(0);
@@ -236,7 +236,7 @@ Result<model::ApplierWork> read_applier_work(Connection& connection)
     auto tables = read_tables_without_key(connection);
     RETURN_IF_ERROR(tables);
     const auto is_named = [&](const std::string& table) {
-        return work.doing.find(table.substr(table.find('.') + 1)) != std::string::npos;
+        return work.doing.contains(table.substr(table.find('.') + 1));
     };
     if (std::ranges::any_of(*tables, is_named)) {
         std::erase_if(*tables, std::not_fn(is_named));
@@ -249,9 +249,10 @@ Result<model::ApplierWork> read_applier_work(Connection& connection)
 
 Result<model::ServerOptions> read_applier_variables(Connection& connection)
 {
-    auto rows = connection.query("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE '%parallel%'"
-                                 " OR Variable_name LIKE '%preserve_commit_order' OR Variable_name "
-                                 "LIKE '%dependency_tracking'");
+    auto rows = connection.query(
+        "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE '%parallel%'"
+        " OR Variable_name LIKE '%preserve_commit_order' OR Variable_name "
+        "LIKE '%dependency_tracking'");
     if (!rows) {
         return std::move(rows).error().during("reading the settings of parallel replication");
     }

@@ -74,7 +74,7 @@ private:
     {
         auto present = netlink_.addresses().value_or({});
         std::erase_if(present, [&](const InterfaceAddress& one) {
-            return std::ranges::count(addresses, one.address) == 0;
+            return !std::ranges::contains(addresses, one.address);
         });
         return present;
     }

@@ -86,7 +86,7 @@ read_answers(PacketSocket& socket, const Enquiry& enquiry, const std::vector<Mac
     while (const auto frame = socket.receive()) {
         for (const auto& address : enquiry.addresses) {
             const auto mac = claimant(*frame, address);
-            if (mac && std::ranges::find(own, *mac) == own.end()) {
+            if (mac && !std::ranges::contains(own, *mac)) {
                 return Duplicate{address, *mac, enquiry.link};
             }
         }

@@ -34,7 +34,7 @@ Frame::Frame(const MacAddress& destination, const MacAddress& source, std::uint1
 
 Frame& Frame::add(Octets octets)
 {
-    octets_.insert(octets_.end(), octets.begin(), octets.end());
+    octets_.append_range(octets);
     return *this;
 }
 

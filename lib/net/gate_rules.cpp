@@ -29,8 +29,8 @@ bool GateScope::covers(const TcpConnection& connection) const
     if (port != 0 && port != connection.local.port) {
         return false;
     }
-    return std::ranges::count(leaving, local) > 0 || std::ranges::count(staying, local) > 0 ||
-           (!hosts.empty() && std::ranges::count(hosts, remote) == 0 && remote != local &&
+    return std::ranges::contains(leaving, local) || std::ranges::contains(staying, local) ||
+           (!hosts.empty() && !std::ranges::contains(hosts, remote) && remote != local &&
             !is_loopback(remote));
 }
 

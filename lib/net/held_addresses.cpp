@@ -90,7 +90,7 @@ Result<std::vector<std::string>> take_instances_to_restart(Netlink& netlink)
         const auto note = read_state_file(path);
         const auto present = netlink.addresses();
         RETURN_IF_ERROR(present);
-        if (std::ranges::count(*present, held.address, &InterfaceAddress::address) == 0 &&
+        if (!std::ranges::contains(*present, held.address, &InterfaceAddress::address) &&
             can_add_again(netlink, held.address, note, *present) && ::unlink(path.c_str()) == 0 &&
             !contains(instances, value_of(note, "instance"))) {
             instances.push_back(value_of(note, "instance"));

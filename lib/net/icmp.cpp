@@ -115,10 +115,11 @@ parse_echo_reply(Family family, std::span<const std::uint8_t> packet)
 Result<EchoSocket> EchoSocket::open(Family family)
 {
     const bool v4 = family == Family::ipv4;
-    Fd socket(::socket(
-        v4 ? AF_INET : AF_INET6,
-        SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC,
-        v4 ? int{IPPROTO_ICMP} : int{IPPROTO_ICMPV6}));
+    Fd socket(
+        ::socket(
+            v4 ? AF_INET : AF_INET6,
+            SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC,
+            v4 ? int{IPPROTO_ICMP} : int{IPPROTO_ICMPV6}));
     if (!socket.valid() || !keep_echo_replies(socket.get(), family)) {
         return system_error("open a socket for ICMP");
     }

@@ -120,7 +120,7 @@ std::vector<Client> kept_clients(const std::vector<IpAddress>& addresses)
             parse_clients(value_of(values, list_name)),
             std::back_inserter(kept),
             [&](const Client& one) {
-                return std::ranges::find(addresses, one.server.address) != addresses.end();
+                return std::ranges::contains(addresses, one.server.address);
             });
     }
     return kept;

@@ -56,7 +56,7 @@ std::uint16_t tcp_checksum(Octets addresses, Octets segment)
 {
     std::vector<std::uint8_t> covered(addresses.begin(), addresses.end());
     covered.insert(covered.end(), {0, IPPROTO_TCP, 0, static_cast<std::uint8_t>(segment.size())});
-    covered.insert(covered.end(), segment.begin(), segment.end());
+    covered.append_range(segment);
     return internet_checksum(covered);
 }
 

@@ -39,10 +39,10 @@ std::uint16_t checksum_of(const Client& client, const std::vector<std::uint8_t>&
 {
     std::vector<std::uint8_t> covered;
     for (const auto* address : {&client.server.address, &client.client.address}) {
-        covered.insert(covered.end(), address->octets().begin(), address->octets().end());
+        covered.append_range(address->octets());
     }
     covered.insert(covered.end(), {0, IPPROTO_TCP, 0, header_size});
-    covered.insert(covered.end(), segment.begin(), segment.end());
+    covered.append_range(segment);
     return internet_checksum(covered);
 }
 
@@ -51,8 +51,9 @@ std::uint16_t checksum_of(const Client& client, const std::vector<std::uint8_t>&
 Result<Fd> open_socket(const IpAddress& from, Holder holder)
 {
     const bool v4 = from.family == Family::ipv4;
-    Fd socket(::socket(
-        v4 ? AF_INET : AF_INET6, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, int{IPPROTO_TCP}));
+    Fd socket(
+        ::socket(
+            v4 ? AF_INET : AF_INET6, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, int{IPPROTO_TCP}));
     const int least = 0;
     const int room = kernel_size * static_cast<int>(most_clients);
     const int at = checksum_at;

@@ -43,8 +43,8 @@ public:
     static Result<NetlinkSocket> open(int protocol);
 
     /// Sends the request and hands every message of the answer to the handler.
-    std::optional<Failure> transact(
-        const Message& request, const Handler& handler = [](nlmsghdr*) {});
+    std::optional<Failure>
+    transact(const Message& request, const Handler& handler = [](nlmsghdr*) {});
 
     /// Returns the values that `parse` makes of a dump's messages. Repeats the dump if the kernel
     /// reports that the data changed meanwhile.

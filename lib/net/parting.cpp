@@ -105,8 +105,7 @@ std::optional<MacAddress> hear_of_holder(PacketSocket& socket, const AddressOnLi
 bool is_here(Netlink& netlink, const IpAddress& address)
 {
     const auto present = netlink.addresses();
-    return !present ||
-           std::ranges::find(*present, address, &InterfaceAddress::address) != present->end();
+    return !present || std::ranges::contains(*present, address, &InterfaceAddress::address);
 }
 
 } // namespace

@@ -49,7 +49,7 @@ Result<std::vector<TcpConnection>> TcpConnections::at(const std::vector<IpAddres
     auto all = to_port(0);
     if (all) {
         std::erase_if(*all, [&](const TcpConnection& one) {
-            return std::ranges::count(addresses, as_on_the_wire(one.local).address) == 0;
+            return !std::ranges::contains(addresses, as_on_the_wire(one.local).address);
         });
     }
     return all;

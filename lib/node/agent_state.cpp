@@ -233,8 +233,8 @@ std::vector<model::Doubt> AgentState::doubts_of(std::string_view name) const
 bool AgentState::has_doubt(model::Trouble trouble) const
 {
     return std::ranges::any_of(doubts, [&](const auto& each) {
-        return std::ranges::count(
-                   model::parse_doubts(each.second), trouble, &model::Doubt::trouble) > 0;
+        return std::ranges::contains(
+            model::parse_doubts(each.second), trouble, &model::Doubt::trouble);
     });
 }
 

@@ -243,7 +243,7 @@ go_on_behind(const CrashedLog& log, const std::string& named_index, const std::s
 {
     const fs::path file = log.original;
     const auto files = files_of(fs::path(file).replace_extension().string());
-    if (std::ranges::find(files, file) == files.end()) {
+    if (!std::ranges::contains(files, file)) {
         return Error{
             Errc::refused, cat("\"", file.string(), "\" is no longer in the binary log's index")};
     }

@@ -104,7 +104,7 @@ Result<bool> remove_guarded(const fs::path& path)
 
 Result<> check_owner(const Fd& opened, const fs::path& file, const std::string& owner)
 {
-    struct stat status {};
+    struct stat status{};
 
     if (!opened.valid() || ::fstat(opened.get(), &status) != 0) {
         return file_error("open", file, {errno, std::generic_category()});
@@ -185,7 +185,7 @@ std::string oldest_file_of(const std::string& datadir)
 // Other than a log, which the server replaces, this file lives as long as the data.
 std::string mark_of_data(const std::string& datadir)
 {
-    struct stat status {};
+    struct stat status{};
 
     const auto path = oldest_file_of(datadir);
     return ::stat(path.c_str(), &status) == 0 ? cat(status.st_dev, ":", status.st_ino) : "";
@@ -193,7 +193,7 @@ std::string mark_of_data(const std::string& datadir)
 
 std::string identity_of_files(const std::string& datadir)
 {
-    struct statx status {};
+    struct statx status{};
 
     const auto path = oldest_file_of(datadir);
     if (::statx(AT_FDCWD, path.c_str(), 0, STATX_INO | STATX_BTIME, &status) != 0) {

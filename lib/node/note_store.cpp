@@ -20,7 +20,7 @@ constexpr std::string_view no_transactions_yet = "none";
 
 struct NoteFile {
     model::Stored name;
-    StateValues NoteFiles::*values;
+    StateValues NoteFiles::* values;
 };
 
 constexpr std::array note_files{
@@ -159,7 +159,7 @@ model::HostNotes parse_notes(const NoteFiles& files)
     }
     // Any other damaged field only makes the host prove less. Without this one, GTIDs could be
     // reused.
-    if (std::ranges::count(binlog.damaged(), "taken_back") > 0) {
+    if (std::ranges::contains(binlog.damaged(), "taken_back")) {
         notes.has_lost_own = true;
     }
     return notes;

@@ -31,7 +31,7 @@ std::vector<std::string> parse_masters(std::string_view text)
 {
     std::vector<std::string> masters;
     for (auto& host : split(text, host_separators)) {
-        if (std::ranges::find(masters, host) == masters.end()) {
+        if (!std::ranges::contains(masters, host)) {
             masters.push_back(std::move(host));
         }
     }
@@ -68,7 +68,7 @@ void read_durability(const ocf::Parameters& parameters, Settings& settings)
 
 bool Settings::is_master(std::string_view host) const
 {
-    return std::ranges::find(masters, host) != masters.end();
+    return std::ranges::contains(masters, host);
 }
 
 int Settings::rank(std::string_view host) const

@@ -64,7 +64,7 @@ TermStore::read(Deadline deadline, const std::vector<std::string>& others) const
     }
     RETURN_IF_ERROR(openings);
     RETURN_IF_ERROR(sources);
-    terms.recorded.insert(terms.recorded.end(), sources->begin(), sources->end());
+    terms.recorded.append_range(*sources);
     terms.told = *std::move(openings);
     // Of a late record the history may be all that is left. One that cannot be read tells nothing.
     if (const auto last = terms.are_written_first(masters_) ? std::nullopt : terms.last()) {

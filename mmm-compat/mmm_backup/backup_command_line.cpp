@@ -86,8 +86,9 @@ parse_backup_command(const std::vector<std::string>& arguments, const std::strin
             parsed.task = option->is_given() ? task : parsed.task;
         }
         if (method.is_given()) {
-            parsed.notes.emplace_back("--copy-method is ignored: the server's own backup tool "
-                                      "copies the data, without LVM or ssh");
+            parsed.notes.emplace_back(
+                "--copy-method is ignored: the server's own backup tool "
+                "copies the data, without LVM or ssh");
         }
         return {};
     };

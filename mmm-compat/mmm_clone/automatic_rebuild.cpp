@@ -64,9 +64,10 @@ private:
             }
             // Hosts that break together must not get in each other's way again and again.
             const auto rank = host->roles.find_host(host->name) - host->roles.hosts.data();
-            next_look_ = Deadline::after(std::min(
-                obstacle_pause * (rank + 1) + std::chrono::seconds(looks_++),
-                longest_obstacle_pause));
+            next_look_ = Deadline::after(
+                std::min(
+                    obstacle_pause * (rank + 1) + std::chrono::seconds(looks_++),
+                    longest_obstacle_pause));
         }
         return {};
     }
@@ -75,10 +76,10 @@ private:
     bool try_once(const copies::ThisHost& host, const model::Defect& defect)
     {
         // An operator's clone, or one that a power cut has interrupted.
-        const bool has_transfer = std::ranges::count(
-                                      host.view.configuration.resources,
-                                      model::TransferResources(host.name).to,
-                                      &model::ResourceDefinition::id) > 0;
+        const bool has_transfer = std::ranges::contains(
+            host.view.configuration.resources,
+            model::TransferResources(host.name).to,
+            &model::ResourceDefinition::id);
         if (has_transfer || !next_copy_.passed()) {
             return false;
         }

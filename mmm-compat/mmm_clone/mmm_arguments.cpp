@@ -31,7 +31,7 @@ Result<Options> read_options(const std::vector<std::string>& arguments)
             options[name] = "";
             continue;
         }
-        if (std::ranges::find(with_value, name) == with_value.end()) {
+        if (!std::ranges::contains(with_value, name)) {
             return Error{
                 Errc::bad_parameter,
                 cat("\"",
@@ -73,7 +73,7 @@ translate_mmm_arguments(const std::vector<std::string>& arguments, const std::st
     if (value("--host").empty()) {
         return Error{Errc::bad_parameter, "--host is missing: the host to copy the data from"};
     }
-    if (!mode.empty() && std::ranges::find(clone_modes, mode) == clone_modes.end()) {
+    if (!mode.empty() && !std::ranges::contains(clone_modes, mode)) {
         return Error{
             Errc::bad_parameter,
             cat("unknown clone mode \"", mode, "\"; MMM's are ", join(clone_modes, ", "))};
@@ -90,8 +90,9 @@ translate_mmm_arguments(const std::vector<std::string>& arguments, const std::st
                 "itself"));
     }
     if (options->contains("--copy-method")) {
-        translated.notes.emplace_back("--copy-method is ignored: mmm_clone chooses the method "
-                                      "itself, and needs neither LVM nor ssh");
+        translated.notes.emplace_back(
+            "--copy-method is ignored: mmm_clone chooses the method "
+            "itself, and needs neither LVM nor ssh");
     }
     if (options->contains("--dest-dir")) {
         translated.notes.emplace_back(

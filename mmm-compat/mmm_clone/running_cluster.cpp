@@ -49,7 +49,7 @@ void print_line(const std::string& line)
 RunningCluster::RunningCluster()
     : terminal_(::isatty(STDOUT_FILENO) == 1)
 {
-    struct sigaction action {};
+    struct sigaction action{};
 
     action.sa_handler = note_interruption;
     for (const int signal : {SIGINT, SIGTERM}) {

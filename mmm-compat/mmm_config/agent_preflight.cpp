@@ -120,9 +120,7 @@ void foresee_copies(
 
 bool seems_in_use(const model::PreflightHost& host)
 {
-    const auto is_table = [](const std::string& name) {
-        return name.find('.') != std::string::npos;
-    };
+    const auto is_table = [](const std::string& name) { return name.contains('.'); };
     return host.facts && host.settings &&
            (!host.facts->read_only || host.facts->link ||
             std::ranges::any_of(
@@ -201,7 +199,7 @@ Result<Preflight::Findings> AgentPreflight::look(
         return std::move(report).error();
     }
     if (report) {
-        findings.faults.insert(findings.faults.end(), report->faults.begin(), report->faults.end());
+        findings.faults.append_range(report->faults);
         findings.warnings = std::move(report->warnings);
     }
     return findings;

@@ -33,7 +33,7 @@ Result<> complete_alert(
     std::vector<std::string> added;
     const auto element = [&](std::string_view start, const std::string& value) {
         auto id = cat(alert.id, "-1");
-        for (int n = 2; used_ids.find(cat('"', id, '"')) != std::string::npos; ++n) {
+        for (int n = 2; used_ids.contains(cat('"', id, '"')); ++n) {
             id = cat(alert.id, "-", n);
         }
         used_ids += cat('"', id, '"');
@@ -80,7 +80,7 @@ Result<std::vector<MachineStep>> plan_alerts(ThisHost& host, ConfigCluster& clus
              split("install -d -m 750 -o hacluster -g haclient /run/mmm-ha-alert")});
     }
     // Pacemaker 2.1.7 and 2.1.8 overlook an alert that arrives together with its section.
-    if (cib->find("<alerts") == std::string::npos) {
+    if (!cib->contains("<alerts")) {
         steps.push_back(
             {"create the section for alerts in Pacemaker's configuration",
              {"cibadmin", "--modify", "--xml-pipe"},

@@ -364,7 +364,7 @@ private:
         around_.host.tell(cat("bring ", join(files, ", "), " to ", name));
         std::vector<std::string> argv{
             "tar", "--create", "--file=-", "--directory", directory, "--"};
-        argv.insert(argv.end(), files.begin(), files.end());
+        argv.append_range(files);
         const auto packed = around_.host.run(argv);
         RETURN_IF_ERROR(packed);
         return shell_.demand(

@@ -83,7 +83,7 @@ std::vector<std::string> obstacles(
     const HostChange& hosts)
 {
     auto found = comparison.difference.obstacles;
-    found.insert(found.end(), hosts.obstacles.begin(), hosts.obstacles.end());
+    found.append_range(hosts.obstacles);
     if (!status.quorate) {
         found.emplace_back("could not apply the files: this part of the cluster has no quorum");
     }
@@ -260,8 +260,10 @@ std::optional<RunningDatabase> find_running_database(
         const auto primary = primary_in_take_over(comparison.current);
         return primary.empty()
                    ? std::nullopt
-                   : std::optional(RunningDatabase{
-                         .plan = {.primary = primary, .lines = {unfinished_take_over(primary)}}});
+                   : std::optional(
+                         RunningDatabase{
+                             .plan = {
+                                 .primary = primary, .lines = {unfinished_take_over(primary)}}});
     }
     auto hosts = survey_hosts(wanted, status, preflight);
     if (!needs_take_over(wanted.config, hosts)) {
@@ -357,7 +359,7 @@ Wanted plan_of(LoadedFiles files)
     if (wanted.errors.empty()) {
         auto plan = model::plan_mmm_cluster(files.config);
         wanted.errors = std::move(plan.errors);
-        wanted.warnings.insert(wanted.warnings.end(), plan.warnings.begin(), plan.warnings.end());
+        wanted.warnings.append_range(plan.warnings);
         if (wanted.errors.empty()) {
             wanted.errors = refusals_of_agent(plan);
         }
@@ -473,8 +475,9 @@ Outcome apply(
                 ": mmm_config host"));
     }
     if (ends_standby(wanted, *status)) {
-        reasons.emplace_back("could not apply the files: they name no source, but the cluster is a "
-                             "standby; keep the line \"source\", or first run: mmm_site promote");
+        reasons.emplace_back(
+            "could not apply the files: they name no source, but the cluster is a "
+            "standby; keep the line \"source\", or first run: mmm_site promote");
     }
     if (running) {
         for (const auto& line : running->plan.obstacles) {
@@ -485,7 +488,7 @@ Outcome apply(
         }
     } else if (has_no_database(*comparison)) {
         const auto data = differing_data(wanted, *status, preflight);
-        reasons.insert(reasons.end(), data.begin(), data.end());
+        reasons.append_range(data);
         if (waits_for_take_over(host)) {
             reasons.emplace_back(
                 "could not apply the files: this host's server was prepared for a "

@@ -233,9 +233,7 @@ private:
         auto& host =
             add("host",
                 "make this host ready: settings, accounts, passwords, then check the setup",
-                [this] {
-                    return Command(PrepareHost{files_, yes_, dry_run_, json_});
-                });
+                [this] { return Command(PrepareHost{files_, yes_, dry_run_, json_}); });
         auto& cluster = add("cluster", "make the cluster of the hosts, with pcs", [this] {
             return Command(MakeCluster{files_, yes_, dry_run_, json_, keeps_nodes_});
         });
@@ -251,9 +249,8 @@ private:
 
     void add_printer(const char* name, const char* help, Format format)
     {
-        add_files(add(name, help, [this, format] {
-            return Command(PrintCluster{format, files_});
-        }));
+        add_files(
+            add(name, help, [this, format] { return Command(PrintCluster{format, files_}); }));
     }
 
     void add_haproxy()
@@ -323,9 +320,9 @@ private:
                 "print the SQL that makes the accounts of the agent and of replication",
                 [this] { return chosen_grants(); });
         added.add("--server", &server_, std::string(model::supported_series()))
-            .suggests_words(
-                split("mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 mariadb-10.5 mariadb-10.6 "
-                      "mariadb-10.11 mariadb-11.4 mariadb-11.8 mariadb-12.0"));
+            .suggests_words(split(
+                "mysql-5.6 mysql-5.7 mysql-8.0 mysql-8.4 mysql-9.7 mariadb-10.5 mariadb-10.6 "
+                "mariadb-10.11 mariadb-11.4 mariadb-11.8 mariadb-12.0"));
         added.add("--agent-user", &names_.agent, "mmm_agent when not given");
         added.add("--replication-user", &names_.replication, "mmm_replication when not given");
         added.add(

@@ -20,8 +20,7 @@ namespace {
 config::MmmFileContents parsed(std::string_view text, const std::string& path)
 {
     config::MmmFileContents contents;
-    config::parse_mmm_config(
-        text, path, [](auto, const auto&, auto, auto&) {}, contents);
+    config::parse_mmm_config(text, path, [](auto, const auto&, auto, auto&) {}, contents);
     return contents;
 }
 

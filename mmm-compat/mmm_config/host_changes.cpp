@@ -160,7 +160,7 @@ private:
     {
         std::erase_if(nodes, [&](const model::NamedNode& each) {
             return is_in_corosync(each.name) && !is_replaced(each.name) &&
-                   cluster_.known_hosts.find(cat("\"", each.name, "\": {")) != std::string::npos;
+                   cluster_.known_hosts.contains(cat("\"", each.name, "\": {"));
         });
         if (!config_.top.given("cluster_password") || nodes.empty()) {
             return;
@@ -234,11 +234,12 @@ private:
             return each.name != name && node(each.name) != nullptr && !node(each.name)->online;
         });
         authenticate(reached);
-        const auto ban = model::cib_element(model::LocationSpec{
-            .id = ban_of(name),
-            .resource = database_.outer_id(),
-            .score = "-INFINITY",
-            .node = name});
+        const auto ban = model::cib_element(
+            model::LocationSpec{
+                .id = ban_of(name),
+                .resource = database_.outer_id(),
+                .score = "-INFINITY",
+                .node = name});
         if (!is_kept_off(name)) {
             before(
                 cat("keep the database off ", name),

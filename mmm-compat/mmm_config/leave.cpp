@@ -59,8 +59,9 @@ std::vector<std::string> leave_changes(const LeavePlan& plan)
 {
     std::vector<std::string> lines;
     if (plan.stage != LeaveStage::handing_over) {
-        lines.emplace_back("~ all servers stop; clients can neither write nor read until systemd "
-                           "has started them");
+        lines.emplace_back(
+            "~ all servers stop; clients can neither write nor read until systemd "
+            "has started them");
         lines.push_back(
             cat("- resources ",
                 join(plan.resources, ", "),

@@ -206,7 +206,7 @@ cluster_commands(const model::MmmConfig& config, const ClusterSetup& setup)
     if (!setup.runs && !setup.is_joined) {
         auto& argv = commands.emplace_back().argv;
         argv = {"pcs", "cluster", "setup", config.top.text("cluster_name")};
-        argv.insert(argv.end(), nodes.begin(), nodes.end());
+        argv.append_range(nodes);
         if (config.top.given("max_silence")) {
             std::ranges::copy(totem_options(model::timing_of(config)), std::back_inserter(argv));
         }

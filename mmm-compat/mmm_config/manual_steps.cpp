@@ -244,8 +244,9 @@ struct OutsideComparison {
     void compare_logins(ThisHost& host)
     {
         if (lacks_authority(config, host)) {
-            refuse("tls_secret is new to this host; first: \"mmm_config host\" on each host, then "
-                   "mmm_control restart --all");
+            refuse(
+                "tls_secret is new to this host; first: \"mmm_config host\" on each host, then "
+                "mmm_control restart --all");
         }
         const auto recorded = recorded_account_addresses(host);
         for (const auto& address : config.top.list("account_addresses")) {
@@ -285,8 +286,9 @@ struct OutsideComparison {
             }
         }
         if (settings.contains("gtid_mode") && differs("gtid_mode")) {
-            refuse("gtid_mode must change on all servers together; first: mmm_config leave, change "
-                   "it as MySQL's manual says, then \"mmm_config host\" on each host");
+            refuse(
+                "gtid_mode must change on all servers together; first: mmm_config leave, change "
+                "it as MySQL's manual says, then \"mmm_config host\" on each host");
         }
         const auto id = parse_number<std::int64_t>(model::value_of(settings, "server_id"));
         if (id && *id < config.top.number("first_server_id")) {
@@ -313,8 +315,9 @@ void add_manual_steps(
         difference.obstacles.emplace_back(
             "the servers are being handed back to systemd; first finish that: mmm_config leave");
     } else if (is_plain_replication(settings) && !hosts_get_prepared) {
-        difference.obstacles.emplace_back("the servers have been handed back to systemd; first: "
-                                          "\"mmm_config host\" on each host");
+        difference.obstacles.emplace_back(
+            "the servers have been handed back to systemd; first: "
+            "\"mmm_config host\" on each host");
     }
     const auto database = std::ranges::find(
         configuration.resources, model::database_id, &model::ResourceDefinition::id);

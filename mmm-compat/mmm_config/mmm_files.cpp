@@ -194,7 +194,7 @@ Error no_files_of(const std::string& cluster, const std::vector<std::string>& di
 void add_new(std::vector<std::string>& list, const std::vector<std::string>& more)
 {
     for (const auto& line : more) {
-        if (std::ranges::find(list, line) == list.end()) {
+        if (!std::ranges::contains(list, line)) {
             list.push_back(line);
         }
     }

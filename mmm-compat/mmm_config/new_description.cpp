@@ -215,7 +215,7 @@ std::string source_text(const NewCluster& cluster)
 std::string description_text(const NewCluster& cluster, const NewPasswords& passwords)
 {
     auto all = cluster.masters;
-    all.insert(all.end(), cluster.slaves.begin(), cluster.slaves.end());
+    all.append_range(cluster.slaves);
     const auto chosen = suitable_durability(cluster, all.size());
     auto text =
         cat("# The cluster of ",

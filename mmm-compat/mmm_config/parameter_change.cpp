@@ -87,7 +87,7 @@ role_on(const model::ClusterStatus& status, const std::string& host)
 
 bool has_new_parameters(std::string_view cib)
 {
-    return cib.find(cat(" id=\"", prefix_of_sets)) != std::string_view::npos;
+    return cib.contains(cat(" id=\"", prefix_of_sets));
 }
 
 Result<std::string> without_new_parameters(const std::string& cib)
@@ -105,7 +105,7 @@ model::ClusterDescription with_defaults_that_restart(
     const auto* now = database_among(current.resources);
     auto& parameters = wanted.resources.front().parameters;
     for (const auto& row : mysql::parameter_table()) {
-        if (now != nullptr && !row.reloadable && std::ranges::count(ours, row.name) > 0 &&
+        if (now != nullptr && !row.reloadable && std::ranges::contains(ours, row.name) &&
             model::find_pair(now->parameters, row.name) != nullptr &&
             model::find_pair(parameters, row.name) == nullptr) {
             parameters.emplace_back(row.name, row.default_value);
@@ -125,7 +125,7 @@ void plan_parameter_change(const ParameterChange& seen, HostChange& change)
     }
     const auto attribute = model::attribute_name("parameters", model::database_id);
     const auto id = cat(prefix_of_sets, model::digest_of(set_of_values("", "", values)));
-    const bool has_set = seen.cib.find(cat(" id=\"", id, "\"")) != std::string::npos;
+    const bool has_set = seen.cib.contains(cat(" id=\"", id, "\""));
     const auto step = [&](std::string what, const std::string& words, std::string input = {}) {
         const bool takes_long = words.starts_with("mmm_control"); // and resumes when it is repeated
         change.before.push_back({std::move(what), {split(words), std::move(input)}, takes_long});

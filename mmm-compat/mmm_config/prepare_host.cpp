@@ -74,9 +74,12 @@ struct Doer {
 
     template<typename Step>
 
-    requires requires(Step step) { step.statements; }
+        requires requires(Step step) { step.statements; }
 
-    Result<> operator()(const Step& step) const { return run_sql(step.statements); }
+    Result<> operator()(const Step& step) const
+    {
+        return run_sql(step.statements);
+    }
 
     Result<> operator()(const ChangeRunningServer& step) const
     {

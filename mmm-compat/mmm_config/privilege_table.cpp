@@ -30,7 +30,7 @@ std::vector<ServerSeries> series_of(ServerFamily family)
 bool needs(const ServerSeries& series, const std::string& privilege)
 {
     const auto needed = model::agent_privileges(series);
-    return std::ranges::find(needed, privilege, &Privilege::to_text) != needed.end();
+    return std::ranges::contains(needed, privilege, &Privilege::to_text);
 }
 
 std::string table(ServerFamily family, std::string_view heading)
@@ -47,7 +47,7 @@ std::string table(ServerFamily family, std::string_view heading)
     for (const auto& some : columns) {
         for (const auto& privilege : model::agent_privileges(some)) {
             const auto name = privilege.to_text();
-            if (std::ranges::find(told, name) != told.end()) {
+            if (std::ranges::contains(told, name)) {
                 continue;
             }
             told.push_back(name);

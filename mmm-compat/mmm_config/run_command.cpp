@@ -216,7 +216,7 @@ struct Runner {
         const auto loaded = load_cluster_files(command.files, around.names);
         auto errors = loaded.errors;
         const auto found = model::mmm_accounts(loaded.config);
-        errors.insert(errors.end(), found.errors.begin(), found.errors.end());
+        errors.append_range(found.errors);
         if (!errors.empty()) {
             return {.messages = std::move(errors), .exit_status = exit_failed};
         }
@@ -257,7 +257,7 @@ Outcome run_command(const Command& command, const Surroundings& around, const Co
 {
     return std::visit(
         [&](const auto& chosen) {
-            if constexpr (requires { chosen.json&& chosen.yes; }) {
+            if constexpr (requires { chosen.json && chosen.yes; }) {
                 if (chosen.json) {
                     return run_with_json(chosen, around);
                 }

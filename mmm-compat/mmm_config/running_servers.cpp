@@ -180,12 +180,13 @@ Result<> compare_rivals(const mysql::Settings& settings, const TakeOverPlan& pla
         server->is_apart = true;
         hosts.push_back({*std::move(server), {name, true}});
     }
-    RETURN_IF_ERROR(control::compare_schemas(
-        *reference,
-        hosts,
-        {},
-        {.are_all = true},
-        {[](const std::string&) {}, [] { return false; }}));
+    RETURN_IF_ERROR(
+        control::compare_schemas(
+            *reference,
+            hosts,
+            {},
+            {.are_all = true},
+            {[](const std::string&) {}, [] { return false; }}));
     std::vector<std::string> faults;
     for (const auto& host : hosts) {
         const auto& found = host.found;

@@ -356,19 +356,21 @@ model::ClusterDescription description_in_take_over(
             return model::constrained_resource(constraint) != clone;
         });
     }
-    wanted.constraints.emplace_back(model::LocationSpec{
-        .id = std::string(model::take_over_pin),
-        .resource = clone,
-        .score = "-INFINITY",
-        .role = "Promoted",
-        .expressions = {{"#uname", "ne", primary}}});
+    wanted.constraints.emplace_back(
+        model::LocationSpec{
+            .id = std::string(model::take_over_pin),
+            .resource = clone,
+            .score = "-INFINITY",
+            .role = "Promoted",
+            .expressions = {{"#uname", "ne", primary}}});
     // Pacemaker would demote a writer whose agent has not reported a score yet.
-    wanted.constraints.emplace_back(model::LocationSpec{
-        .id = score_of_primary_id(),
-        .resource = clone,
-        .score = "1000",
-        .role = "Promoted",
-        .expressions = {{"#uname", "eq", primary}}});
+    wanted.constraints.emplace_back(
+        model::LocationSpec{
+            .id = score_of_primary_id(),
+            .resource = clone,
+            .score = "1000",
+            .role = "Promoted",
+            .expressions = {{"#uname", "eq", primary}}});
     return wanted;
 }
 

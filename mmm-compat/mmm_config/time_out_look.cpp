@@ -130,8 +130,9 @@ void plan_timing(const model::MmmConfig& config, ThisHost& host, HostChange& cha
     const auto consensus = time("runtime.config.totem.consensus");
     if (!token || !consensus) {
         change.lines.emplace_back("? Corosync's time-outs");
-        change.obstacles.emplace_back("could not compare max_silence with Corosync's time-outs; "
-                                      "try: corosync-cmapctl runtime.config.totem.");
+        change.obstacles.emplace_back(
+            "could not compare max_silence with Corosync's time-outs; "
+            "try: corosync-cmapctl runtime.config.totem.");
         return;
     }
     const auto wanted = model::timing_of(config);

@@ -115,8 +115,9 @@ private:
     {
         const auto who = cluster_.requester();
         cluster_.say(cat("# The promotion of '", host_, "' was refused: ", refused.reason));
-        cluster_.say("# Overriding the refusal. Any transactions that it names are lost; "
-                     "mmm_control history will record this.");
+        cluster_.say(
+            "# Overriding the refusal. Any transactions that it names are lost; "
+            "mmm_control history will record this.");
         cluster_.log(
             cat(who.user,
                 " accepts on ",

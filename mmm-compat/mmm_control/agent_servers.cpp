@@ -156,9 +156,9 @@ AgentServers::read_memory(const model::MmmView& roles, const std::string& host, 
 {
     auto connection = mysql::log_in(mysql::configured_settings(roles.definition), host, deadline);
     RETURN_IF_ERROR(connection);
-    const auto open =
-        connection->query("SHOW GLOBAL STATUS WHERE Variable_name IN ('Slave_open_temp_tables', "
-                          "'Replica_open_temp_tables')");
+    const auto open = connection->query(
+        "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slave_open_temp_tables', "
+        "'Replica_open_temp_tables')");
     RETURN_IF_ERROR(open);
     const auto tables = connection->query(
         "SELECT TABLE_SCHEMA AS owner, TABLE_NAME AS name FROM information_schema.TABLES"

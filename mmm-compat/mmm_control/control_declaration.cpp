@@ -81,7 +81,7 @@ void ControlDeclaration::add_show_and_checks()
     auto& checks = only_reads(
         add_of_mmm(Verb::checks, {"checks [<host>|all [<check>|all]]", "show checks status"}));
     command::Words check_names{"all"};
-    check_names.insert(check_names.end(), model::check_names.begin(), model::check_names.end());
+    check_names.append_range(model::check_names);
     add_argument(checks, "host", hosts({"all"}));
     add_argument(checks, "check").suggests_words(check_names);
     add_json(checks);
@@ -518,7 +518,7 @@ ControlDeclaration::add_option(command::Command& to, Usage usage, command::Varia
 {
     // The forms of "plan" share their options.
     auto& listed = details_[described_].options;
-    if (std::ranges::count(listed, usage.syntax, &Usage::syntax) == 0) {
+    if (!std::ranges::contains(listed, usage.syntax, &Usage::syntax)) {
         listed.push_back(usage);
     }
     return to.add(std::string(usage.name()), variable);

@@ -24,7 +24,7 @@ Result<std::string> choose_resource(
     const Limits& limits,
     const std::vector<std::string>& recorded)
 {
-    if (std::ranges::find(recorded, name) != recorded.end()) {
+    if (std::ranges::contains(recorded, name)) {
         return name;
     }
     if (name.empty() && recorded.size() <= 1) {
@@ -57,17 +57,18 @@ void add_latest_events(
     }
     for (const auto& each : status->fencing) {
         if (each.completed && (!each.success || each.is_by_hand)) {
-            entries.emplace_back(model::EventEntry{
-                *each.completed * 1000,
-                each.node,
-                each.success ? "an operator confirmed that it is off" : "its fencing failed"});
+            entries.emplace_back(
+                model::EventEntry{
+                    *each.completed * 1000,
+                    each.node,
+                    each.success ? "an operator confirmed that it is off" : "its fencing failed"});
         }
     }
     for (const auto& [host, lines] :
          cluster.read_private_attribute(model::attribute_name("loss", resource), deadline)) {
         for (const auto& entry : model::parse_history(join(split(lines, ";"), "\n"))) {
             if (std::holds_alternative<model::EventEntry>(entry) &&
-                std::ranges::count(entries, entry) == 0) {
+                !std::ranges::contains(entries, entry)) {
                 entries.push_back(entry);
             }
         }

@@ -63,7 +63,7 @@ std::string tame(std::string name)
     constexpr std::string_view allowed =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
     constexpr std::size_t longest = 64;
-    std::erase_if(name, [&](char c) { return allowed.find(c) == std::string_view::npos; });
+    std::erase_if(name, [&](char c) { return !allowed.contains(c); });
     name.resize(std::min(name.size(), longest));
     return name;
 }
@@ -85,7 +85,7 @@ PacemakerCluster::PacemakerCluster(cluster::PacemakerTools tools)
 
 void PacemakerCluster::catch_signals()
 {
-    struct sigaction action {};
+    struct sigaction action{};
 
     // Without SA_RESTART: a signal ends the pause between two looks at the cluster.
     action.sa_handler = note_signal;

@@ -75,7 +75,7 @@ MoveOutlook outlook_of(const model::MovePlan& plan, const model::MoveSituation& 
         outlook.add_steps(plan.host, promotion->steps);
         auto& loss = outlook.possible_loss;
         loss = promotion->accepted_loss;
-        loss.insert(loss.end(), promotion->possible_loss.begin(), promotion->possible_loss.end());
+        loss.append_range(promotion->possible_loss);
     }
     return outlook;
 }

@@ -58,8 +58,9 @@ Result<> read_own_tables(const mysql::Settings& settings, model::StrandedReview&
     if (!connection) {
         return std::move(connection)
             .error()
-            .during("could not connect to the server as root (if root has a password, put it into "
-                    "/root/.my.cnf)");
+            .during(
+                "could not connect to the server as root (if root has a password, put it into "
+                "/root/.my.cnf)");
     }
     for (const auto& transaction : review.transactions) {
         for (const auto& change : transaction.changes.rows) {

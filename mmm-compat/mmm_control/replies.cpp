@@ -27,7 +27,7 @@ std::string padded(std::string_view text, std::size_t width)
 
 bool is_known(std::string_view check)
 {
-    return std::ranges::find(model::check_names, check) != model::check_names.end();
+    return std::ranges::contains(model::check_names, check);
 }
 
 struct Widths {

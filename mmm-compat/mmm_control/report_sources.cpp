@@ -43,7 +43,7 @@ Result<std::string> end_of_file(const std::string& path)
 {
     const auto file = open_guarded(path, O_RDONLY);
 
-    struct stat status {};
+    struct stat status{};
 
     if (!file.valid() || ::fstat(file.get(), &status) != 0) {
         return system_error(cat("read \"", path, "\""));
@@ -355,7 +355,7 @@ private:
             cat("--since=-", line_.command->hours, "h")};
         const auto journal_of = [&](const std::vector<std::string>& filter) {
             auto argv = journal;
-            argv.insert(argv.end(), filter.begin(), filter.end());
+            argv.append_range(filter);
             const auto text = output_of(std::move(argv));
             return text ? Result<std::string>(model::journal_without_server(*text)) : text;
         };

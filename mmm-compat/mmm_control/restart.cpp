@@ -480,7 +480,7 @@ private:
             return {};
         }
         auto all = restarted_;
-        all.insert(all.end(), skipped_.begin(), skipped_.end());
+        all.append_range(skipped_);
         for (const auto& name : all) {
             host_ = name;
             RETURN_IF_ERROR(mark(std::nullopt));
@@ -538,7 +538,7 @@ private:
                 exit_status(cluster_)};
         }
         auto all = skipped_;
-        all.insert(all.end(), restarted_.begin(), restarted_.end());
+        all.append_range(restarted_);
         if (all.empty()) {
             return Reply{"OK: No setting waits for a restart."};
         }

@@ -337,10 +337,11 @@ private:
         const auto forget = [&](const std::string& host) {
             return tools_.set_private_attribute(name_of(RestoreStep::exchange), "", soon(), host);
         };
-        return exchange(copies::run_steps(
-            {[&] { return note ? stop_database() : note.error(); },
-             [&] { return for_each_step(hosts_.present, forget); },
-             [&] { return put(RestoreStep::exchange, parameters); }}));
+        return exchange(
+            copies::run_steps(
+                {[&] { return note ? stop_database() : note.error(); },
+                 [&] { return for_each_step(hosts_.present, forget); },
+                 [&] { return put(RestoreStep::exchange, parameters); }}));
     }
 
     Outcome exchange(const Result<>& ordered)

@@ -169,8 +169,9 @@ Result<RestoredData> replace_data(
         RETURN_IF_ERROR(set_old_data_aside(context, places));
     }
     if (context.writer() == nullptr) {
-        RETURN_IF_ERROR(copies::note_restore(
-            host, {wall_clock(), data->position.transactions, data->last_piece}));
+        RETURN_IF_ERROR(
+            copies::note_restore(
+                host, {wall_clock(), data->position.transactions, data->last_piece}));
     }
     return data;
 }
@@ -231,12 +232,13 @@ Outcome failed_on_host(const RestoreContext& context, const DataPlaces& places, 
              cat(error.message, "; type mmm_restore again to finish replacing the data")});
     }
     const bool has_data = copies::is_there(cat(places.datadir, "/mysql"));
-    return failed(Error{
-        error.code,
-        has_data ? error.message
-                 : cat(error.message,
-                       "; this host has no data now: try again, or mmm_clone ",
-                       context.host.name)});
+    return failed(
+        Error{
+            error.code,
+            has_data ? error.message
+                     : cat(error.message,
+                           "; this host has no data now: try again, or mmm_clone ",
+                           context.host.name)});
 }
 
 } // namespace

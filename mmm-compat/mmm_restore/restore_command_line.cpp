@@ -22,7 +22,7 @@ constexpr std::array<std::string_view, 6> restore_modes{
 /// MMM's modes told whom to follow afterwards; the cluster knows that.
 Result<> take_mode(const std::string& mode, RestoreCommand& command)
 {
-    if (std::ranges::find(restore_modes, mode) == restore_modes.end()) {
+    if (!std::ranges::contains(restore_modes, mode)) {
         return Error{
             Errc::bad_parameter,
             cat("unknown restore mode \"", mode, "\"; MMM's are ", join(restore_modes, ", "))};
@@ -125,7 +125,7 @@ take_end(const command::Program& program, const RestoreWords& words, model::Rest
         RETURN_IF_ERROR(one);
         const auto text = one->to_text();
         const auto numbers = text.find(':');
-        if (text.empty() || text.find(',') != std::string::npos ||
+        if (text.empty() || text.contains(',') ||
             (numbers != std::string::npos && text.find('-', numbers) != std::string::npos)) {
             return Error{
                 Errc::bad_parameter,

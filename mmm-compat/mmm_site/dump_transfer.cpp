@@ -118,7 +118,7 @@ dump_command(const ThisSite& site, const DumpOrder& order, DumpedDefinitions par
     }
     for (const auto& words :
          {dump_options(order.series, part), {"--databases", "--"}, order.schemas}) {
-        argv.insert(argv.end(), words.begin(), words.end());
+        argv.append_range(words);
     }
     return argv;
 }
@@ -230,8 +230,9 @@ Result<replace::DataReplacement> empty_this_host(const ThisSite& site, const Dum
         return facts->read_only ? Result<>() : refusal("this host's server is writable");
     };
     const auto stop_replication = [&]() -> Result<> {
-        RETURN_IF_ERROR(mysql::set_quarantine(
-            settings.resource, model::unfilled_reason(site.host.name, settings.source)));
+        RETURN_IF_ERROR(
+            mysql::set_quarantine(
+                settings.resource, model::unfilled_reason(site.host.name, settings.source)));
         RETURN_IF_ERROR(mysql::stop_replica(**server, mysql::Threads::both));
         return facts->link ? (*server)->forget_source() : Result<>();
     };
@@ -338,10 +339,11 @@ Result<> dump_definitions(const ThisSite& site, const model::ServerSeries& sourc
                 return Result<>();
             });
         };
-        RETURN_IF_ERROR(copies::read_through(
-            {.argv = dump_command(site, order, part), .options = login->get()},
-            copies::was_told_to_end,
-            gather));
+        RETURN_IF_ERROR(
+            copies::read_through(
+                {.argv = dump_command(site, order, part), .options = login->get()},
+                copies::was_told_to_end,
+                gather));
         text = without_final_semicolons(std::move(text));
     }
     return {};

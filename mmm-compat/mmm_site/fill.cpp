@@ -52,7 +52,7 @@ Result<> check_server_ids(const model::CutOverSituation& seen, db::Connection& s
         }
         const auto id = host.facts->identity.server_id;
         // A host that has followed the source may be on its list itself.
-        if (model::is_unfilled(*host.facts) && std::ranges::count(*ids, id) != 0) {
+        if (model::is_unfilled(*host.facts) && std::ranges::contains(*ids, id)) {
             return refusal(
                 cat(host.name,
                     " has the server_id ",

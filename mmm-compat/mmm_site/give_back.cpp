@@ -56,7 +56,7 @@ Result<> open_source(const ThisSite& site)
 bool is_own_address(const ThisSite& site, const std::string& address)
 {
     return address == site.writer_address() ||
-           std::ranges::count(site.host.roles.hosts, address, &model::Host::address) != 0;
+           std::ranges::contains(site.host.roles.hosts, address, &model::Host::address);
 }
 
 /// What a hand-back that was broken off has left, and the way on from there.
@@ -137,7 +137,7 @@ Result<std::uint64_t> read_highest_site_term(const ThisSite& site)
         auto connection = mysql::log_in(site.settings, host.name, soon());
         const auto term = connection ? db::read_site_term(*connection) : connection.error();
         if (!term && !(connection &&
-                       std::ranges::count(no_such_table, connection->last_error_number()) > 0)) {
+                       std::ranges::contains(no_such_table, connection->last_error_number()))) {
             return refusal(
                 cat("could not read the site term (which counts site switches) of ",
                     host.name,

@@ -36,7 +36,7 @@ std::optional<model::FailedAction> new_refusal(const ThisSite& site)
     const auto now = cluster::read_cluster_status(cluster::PacemakerTools(), soon());
     for (const auto& failure : now ? now->failures : std::vector<model::FailedAction>()) {
         if (failure.task == "promote" &&
-            std::ranges::count(before, failure.mark, &model::FailedAction::mark) == 0) {
+            !std::ranges::contains(before, failure.mark, &model::FailedAction::mark)) {
             return failure;
         }
     }

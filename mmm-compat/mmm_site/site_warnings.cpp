@@ -80,8 +80,9 @@ void warn_of_cut_over(const ThisSite& site, const model::CutOverSituation& seen)
 
 void warn_of_hand_back(const ThisSite& site, const std::string& writer)
 {
-    warn(model::settings_that_change(
-        read_server(site, writer), {read_server(site, site.settings.source)}));
+    warn(
+        model::settings_that_change(
+            read_server(site, writer), {read_server(site, site.settings.source)}));
 }
 
 } // namespace mmm::site

@@ -115,8 +115,9 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
                : former.error();
     if (!turned || !*turned) {
         RETURN_IF_ERROR(turned);
-        return refusal("a host of this cluster still replicates from the old source, or does not "
-                       "answer; type the command again");
+        return refusal(
+            "a host of this cluster still replicates from the old source, or does not "
+            "answer; type the command again");
     }
     auto server = mysql::connect_host(settings, settings.source, soon());
     RETURN_IF_ERROR(server);
@@ -136,7 +137,7 @@ bool follows_this_site(const ThisSite& site, const model::ServerFacts& source)
     const auto& hosts = site.host.roles.hosts;
     return source.link && source.link->running() &&
            (source.link->source_host == site.writer_address() ||
-            std::ranges::count(hosts, source.link->source_host, &model::Host::address) != 0);
+            std::ranges::contains(hosts, source.link->source_host, &model::Host::address));
 }
 
 std::string left_to_itself(const std::string& source)
@@ -256,8 +257,9 @@ Result<> promote(const ThisSite& site, const SiteWish& wish)
     }
     const auto last = last_term(site);
     if (last && !(*last && model::is_outside((*last)->writer))) {
-        return refusal("this cluster is not a standby: it was the last site to take writes; if the "
-                       "other site has not been promoted since: mmm_site reopen");
+        return refusal(
+            "this cluster is not a standby: it was the last site to take writes; if the "
+            "other site has not been promoted since: mmm_site reopen");
     }
     RETURN_IF_ERROR(last);
     auto seen = observe_cut_over(site);

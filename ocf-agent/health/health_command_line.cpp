@@ -65,7 +65,7 @@ parse_health_command(const std::vector<std::string>& arguments, const std::strin
         program.add("--listen", &endpoint, "serve all checks over HTTP at this [ADDRESS:]PORT");
     program.add("--resource", &parsed.resource, "the database's resource; mysql when not given");
     program.chosen = [&]() -> Result<> {
-        if (parsed.resource.empty() || parsed.resource.find('/') != std::string::npos) {
+        if (parsed.resource.empty() || parsed.resource.contains('/')) {
             return wrong_usage(
                 cat("--resource=\"", parsed.resource, "\" is not a valid resource name"));
         }

@@ -50,8 +50,9 @@ void watch_addresses(const std::string& node)
                 cat("the address of ",
                     instance,
                     " was removed outside the cluster: asking Pacemaker to start it again"));
-            log::failure(cluster::PacemakerTools().report_failure(
-                instance, node, Deadline::after(address_report_budget)));
+            log::failure(
+                cluster::PacemakerTools().report_failure(
+                    instance, node, Deadline::after(address_report_budget)));
         }
     }
 }

@@ -150,10 +150,10 @@ void ClusterPolicy::seen(const Message& message)
 {
     const auto& said = message.text;
     if (said.starts_with(said_read)) {
-        in_force_ = said.find(said_maintenance) != std::string::npos;
-        stops_without_quorum_ = said.find(said_quorum_ignored) == std::string::npos;
-        fences_by_lease_ = said.find(said_lease_device) != std::string::npos;
-        const bool unmanaged = said.find(said_unmanaged) != std::string::npos;
+        in_force_ = said.contains(said_maintenance);
+        stops_without_quorum_ = !said.contains(said_quorum_ignored);
+        fences_by_lease_ = said.contains(said_lease_device);
+        const bool unmanaged = said.contains(said_unmanaged);
         if (std::exchange(unmanaged_, unmanaged) != unmanaged) {
             log::info(
                 cat("the cluster ", unmanaged ? "does not manage" : "manages", " the server"));
@@ -162,7 +162,7 @@ void ClusterPolicy::seen(const Message& message)
             }
         }
     }
-    if (!said.starts_with(said_read) || said.find(said_ordered) != std::string::npos) {
+    if (!said.starts_with(said_read) || said.contains(said_ordered)) {
         changes_.ordered();
     }
 }

@@ -41,9 +41,9 @@ constexpr milliseconds executor_look_interval{500};
 
 bool same_disk(const std::string& one, const std::string& other)
 {
-    struct stat first {};
+    struct stat first{};
 
-    struct stat second {};
+    struct stat second{};
 
     return ::stat(one.c_str(), &first) == 0 && ::stat(other.c_str(), &second) == 0 &&
            first.st_dev == second.st_dev;
@@ -302,8 +302,9 @@ void Daemon::executor_ended()
         watch_executor(*pid);
     } else {
         if (!std::exchange(has_told_of_staying_, true)) {
-            log::warning("pacemaker-execd is gone; mmm_mond keeps running, to make the writer "
-                         "read-only if Pacemaker does not return (parameter lease)");
+            log::warning(
+                "pacemaker-execd is gone; mmm_mond keeps running, to make the writer "
+                "read-only if Pacemaker does not return (parameter lease)");
         }
         executor_gone_.set(executor_look_interval, [this] { executor_ended(); });
     }

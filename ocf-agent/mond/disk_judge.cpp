@@ -14,7 +14,7 @@ namespace mmm::mond {
 bool is_disk_error(int error_number)
 {
     constexpr std::array errors{EIO, EROFS, EUCLEAN, ENODEV, ENXIO, ESTALE, ESHUTDOWN};
-    return std::ranges::find(errors, error_number) != errors.end();
+    return std::ranges::contains(errors, error_number);
 }
 
 std::optional<std::string> DiskJudge::look(const DiskSigns& signs)

@@ -53,11 +53,12 @@ carry_out(const model::LeaseMessage& order, const mysql::Settings& settings, Dea
     const auto address = mysql::host_address(settings, order.host);
     RETURN_IF_ERROR(address);
     model::FencedHosts all;
-    RETURN_IF_ERROR(mysql::change_fenced_hosts(
-        settings.resource, Lasting::durable, [&](model::FencedHosts& hosts) {
-            hosts[order.host] = {order.node, *address, order.term};
-            all = hosts;
-        }));
+    RETURN_IF_ERROR(
+        mysql::change_fenced_hosts(
+            settings.resource, Lasting::durable, [&](model::FencedHosts& hosts) {
+                hosts[order.host] = {order.node, *address, order.term};
+                all = hosts;
+            }));
     RETURN_IF_ERROR(mysql::keep_fenced_hosts_out(settings.port, all));
     RETURN_IF_ERROR(stop_receiving_from(settings, *address, deadline));
     log::notice(cat(order.host, " is fenced by its lease: this host no longer replicates with it"));
@@ -108,13 +109,14 @@ void FencedHostKeeper::keep_out(const std::vector<std::uint32_t>& members)
     for (auto& entry : hosts_) {
         const auto& name = entry.first;
         auto& host = entry.second;
-        if (!host.address.empty() && (std::ranges::count(members, host.node) != 0 ||
+        if (!host.address.empty() && (std::ranges::contains(members, host.node) ||
                                       is_removed(name, call_.environment.node))) {
             host.address.clear();
-            log::failure(mysql::change_fenced_hosts(
-                settings_.resource, Lasting::until_reboot, [&](model::FencedHosts& hosts) {
-                    hosts[name].address.clear();
-                }));
+            log::failure(
+                mysql::change_fenced_hosts(
+                    settings_.resource, Lasting::until_reboot, [&](model::FencedHosts& hosts) {
+                        hosts[name].address.clear();
+                    }));
             has_rules_ = true; // the background process may have made them since the last look
         }
         is_any_out |= !host.address.empty();

@@ -166,7 +166,7 @@ private:
             .kind = LeaseMessage::Kind::answer,
             .host = call_.environment.node,
             .request = message.request};
-        if (std::ranges::count(members_, message.node) != 0) {
+        if (std::ranges::contains(members_, message.node)) {
             answer.refusal = "it is a member of the cluster";
         } else if (message.kind == LeaseMessage::Kind::order) {
             fenced_.add_and_answer(message, answer);

@@ -40,8 +40,7 @@ std::string status_path(pid_t pid)
 bool lives(std::string_view status, std::string_view name)
 {
     const auto process = parse_process_stat(status);
-    return process.name == name &&
-           std::string_view("TtZX").find(process.state) == std::string::npos;
+    return process.name == name && !std::string_view("TtZX").contains(process.state);
 }
 
 std::optional<pid_t> find(std::string_view name)

@@ -109,8 +109,9 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
         last = found.value_or({});
         tells = found && (!last.empty() || notes.has_gtids());
     });
-    log::warning("the writer's server was shut down outside the cluster; next time let the cluster "
-                 "stop it (pcs node standby)");
+    log::warning(
+        "the writer's server was shut down outside the cluster; next time let the cluster "
+        "stop it (pcs node standby)");
     log::failure(TermStore(settings).amend(
         call.environment.node,
         [&](model::WriterRecord& term) {

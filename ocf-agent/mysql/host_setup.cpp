@@ -25,13 +25,12 @@ namespace {
 std::vector<std::string> known_peers(const ocf::Call& call, const Settings& settings)
 {
     std::vector<std::string> hosts = call.environment.lists.all;
-    hosts.insert(hosts.end(), settings.masters.begin(), settings.masters.end());
+    hosts.append_range(settings.masters);
     for (const auto& [host, address] : settings.host_map) {
         hosts.push_back(host);
     }
     std::ranges::sort(hosts);
-    // Not std::ranges::unique: clang 14 cannot read its result from g++ 12's library.
-    hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
+    hosts.erase(std::ranges::unique(hosts).begin(), hosts.end());
     std::erase(hosts, call.environment.node);
     return hosts;
 }

@@ -40,9 +40,9 @@ std::string mond_program()
 /// A package that was upgraded has replaced the file, and the daemon runs the one before.
 bool runs_another_program(pid_t daemon, const std::string& program)
 {
-    struct stat running {};
+    struct stat running{};
 
-    struct stat installed {};
+    struct stat installed{};
 
     return ::stat(cat("/proc/", daemon, "/exe").c_str(), &running) == 0 &&
            ::stat(program.c_str(), &installed) == 0 &&

@@ -86,7 +86,7 @@ void note_time(const ocf::Call& call)
     const auto& lists = call.environment.lists;
     update_agent_state(call.environment.resource, [&](AgentState& state) {
         for (const auto* list : {&lists.demote, &lists.stop}) {
-            if (std::ranges::find(*list, state.role.writer) != list->end()) {
+            if (std::ranges::contains(*list, state.role.writer)) {
                 state.noticed_at_ms = wall_clock_ms();
             }
         }

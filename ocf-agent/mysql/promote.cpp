@@ -174,10 +174,13 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     const auto& facts = *promotion->inputs.self.facts;
     if (facts.read_only &&
         read_host_notes(settings.resource).value_or({}).would_reuse_gtids(facts.identity)) {
-        return promotion_failed(Error{
-            Errc::refused,
-            "the server was started outside the cluster after a crash, and could give the GTIDs "
-            "of lost transactions to new ones; the cluster restarts it with a new server_uuid"});
+        return promotion_failed(
+            Error{
+                Errc::refused,
+                "the server was started outside the cluster after a crash, and could give the "
+                "GTIDs "
+                "of lost transactions to new ones; the cluster restarts it with a new "
+                "server_uuid"});
     }
     if (facts.offline_mode) {
         log::warning(
@@ -258,10 +261,11 @@ Outcome promote_closed_server(const ocf::Call& call, const Settings& settings, d
 ocf::Outcome promote(const ocf::Call& call)
 {
     if (call.environment.promotable && !call.environment.lists.present) {
-        return promotion_failed(Error{
-            Errc::refused,
-            "the cluster did not say which other hosts run (notify=true is missing), so their "
-            "transactions cannot be checked"});
+        return promotion_failed(
+            Error{
+                Errc::refused,
+                "the cluster did not say which other hosts run (notify=true is missing), so their "
+                "transactions cannot be checked"});
     }
     note_action(call.environment.resource); // the writer's lease begins before the first monitor
     const auto settings = settings_of(call.parameters);
@@ -270,11 +274,12 @@ ocf::Outcome promote(const ocf::Call& call)
         return promotion_failed(lock.error());
     }
     if (!has_room(settings.datadir)) {
-        return promotion_failed(Error{
-            Errc::refused,
-            cat("no disk space is left in ",
-                settings.datadir,
-                "; free some, or promote another host")});
+        return promotion_failed(
+            Error{
+                Errc::refused,
+                cat("no disk space is left in ",
+                    settings.datadir,
+                    "; free some, or promote another host")});
     }
     const auto pid = find_server(settings);
     if (!pid) {

@@ -121,7 +121,7 @@ std::vector<std::string> Environment::running_peers() const
     std::vector<std::string> peers;
     for (const auto* list : {&lists.active, &lists.promoted, &lists.unpromoted, &lists.start}) {
         for (const auto& host : *list) {
-            if (host != node && std::ranges::find(peers, host) == peers.end()) {
+            if (host != node && !std::ranges::contains(peers, host)) {
                 peers.push_back(host);
             }
         }

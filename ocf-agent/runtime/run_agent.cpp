@@ -56,7 +56,7 @@ int usage(const Agent& agent)
 {
     std::vector<std::string_view> names;
     for (const auto& action : agent.actions) {
-        if (std::ranges::find(names, action.name) == names.end()) {
+        if (!std::ranges::contains(names, action.name)) {
             names.push_back(action.name);
         }
     }

@@ -35,7 +35,7 @@ std::size_t size_in(const Head& head)
 bool is_known(std::byte kind)
 {
     constexpr std::string_view kinds = "FDAEZ";
-    return kinds.find(static_cast<char>(kind)) != std::string_view::npos;
+    return kinds.contains(static_cast<char>(kind));
 }
 
 } // namespace

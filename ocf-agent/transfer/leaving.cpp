@@ -210,10 +210,10 @@ void take_part_in_leaving(const Order& order)
     log::failure(done);
     auto answer = done ? std::string(config_tool::leave_done) : done.error().message;
     std::ranges::replace(answer, '"', '\'');
-    std::ranges::replace_if(
-        answer, [](char c) { return c < ' ' || c > '~'; }, '?');
-    log::failure(cluster::PacemakerTools().set_private_attribute(
-        order.transfer, answer, Deadline::after(leaving_patience)));
+    std::ranges::replace_if(answer, [](char c) { return c < ' ' || c > '~'; }, '?');
+    log::failure(
+        cluster::PacemakerTools().set_private_attribute(
+            order.transfer, answer, Deadline::after(leaving_patience)));
 }
 
 } // namespace mmm::transfer

@@ -219,7 +219,7 @@ private:
         const auto text = net::to_text(*address);
         const copies::CloneDonor donor{
             .host = order_.from,
-            .address = text.find(':') == std::string::npos ? text : order_.from,
+            .address = !text.contains(':') ? text : order_.from,
             .port = order_.database.port,
             .account = replacement_.server().account,
             .limit_rate = order_.limit_rate};

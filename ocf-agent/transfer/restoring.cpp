@@ -33,10 +33,11 @@ void tell_of_restore(const Order& order, model::TransferPhase phase, const std::
 {
     const model::TransferState state{
         .transfer = order.transfer, .phase = phase, .since = wall_clock(), .message = message};
-    log::failure(cluster::PacemakerTools().set_private_attribute(
-        model::restore_resource(*order.restore_step, order.database.resource),
-        state.to_text(),
-        Deadline::after(cluster_budget)));
+    log::failure(
+        cluster::PacemakerTools().set_private_attribute(
+            model::restore_resource(*order.restore_step, order.database.resource),
+            state.to_text(),
+            Deadline::after(cluster_budget)));
 }
 
 /// Gives a model::RestoreNote as text.
@@ -60,19 +61,23 @@ Result<std::string> make_restored_data(
     RETURN_IF_ERROR(copies::check_no_old_data(places));
     const auto place = restoration->place_among(places, false);
     RETURN_IF_ERROR(place);
-    RETURN_IF_ERROR(copies::run_steps(
-        {[&] {
-             return replace::write_journal(restore_notes(order), {order.transfer, Step::copying});
-         },
-         [&] { return copies::remove_new_data(places); },
-         [&] { return restoration->gather_logs(*place, tell); }}));
+    RETURN_IF_ERROR(
+        copies::run_steps(
+            {[&] {
+                 return replace::write_journal(
+                     restore_notes(order), {order.transfer, Step::copying});
+             },
+             [&] { return copies::remove_new_data(places); },
+             [&] { return restoration->gather_logs(*place, tell); }}));
     const auto data = restoration->make_data(places.incoming, {}, tell);
     RETURN_IF_ERROR(data);
-    RETURN_IF_ERROR(copies::run_steps(
-        {[&] { return mysql::write_back(places.incoming); },
-         [&] {
-             return replace::write_journal(restore_notes(order), {order.transfer, Step::replacing});
-         }}));
+    RETURN_IF_ERROR(
+        copies::run_steps(
+            {[&] { return mysql::write_back(places.incoming); },
+             [&] {
+                 return replace::write_journal(
+                     restore_notes(order), {order.transfer, Step::replacing});
+             }}));
     return model::RestoreNote{0, data->position.transactions, data->last_piece}.to_text();
 }
 
@@ -170,13 +175,14 @@ void settle_restore(const Order& order)
     }
     const auto server = local_server(order);
     const auto places = server ? copies::places_of(*server) : server.error();
-    log::failure(copies::run_steps(
-        {[&] {
-             return places ? replace::write_journal(
-                                 restore_notes(order), {order.transfer, Step::copying})
-                           : places.error();
-         },
-         [&] { return copies::remove_new_data(*places); }}));
+    log::failure(
+        copies::run_steps(
+            {[&] {
+                 return places ? replace::write_journal(
+                                     restore_notes(order), {order.transfer, Step::copying})
+                               : places.error();
+             },
+             [&] { return copies::remove_new_data(*places); }}));
 }
 
 } // namespace mmm::transfer

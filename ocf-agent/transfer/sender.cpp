@@ -146,8 +146,9 @@ check_own_writes(const Order& order, const copies::LocalServer& server, const St
             return {};
         }
         if (deadline.passed() || stopped()) {
-            log::warning("the agent has not yet checked this server's local writes for errant "
-                         "transactions; copying anyway");
+            log::warning(
+                "the agent has not yet checked this server's local writes for errant "
+                "transactions; copying anyway");
             return {};
         }
         pause_for(own_writes_look);

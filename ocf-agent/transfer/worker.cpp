@@ -47,7 +47,7 @@ std::string lock_path(const std::string& resource)
 
 void catch_signals()
 {
-    struct sigaction action {};
+    struct sigaction action{};
 
     // Without SA_RESTART: whoever waits sees it at once.
     action.sa_handler = note_end;

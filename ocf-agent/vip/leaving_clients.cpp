@@ -80,7 +80,7 @@ std::vector<net::IpAddress> absent(std::vector<net::IpAddress> addresses)
     const auto present = netlink ? netlink->addresses() : netlink.error();
     std::erase_if(addresses, [&](const net::IpAddress& address) {
         return !present ||
-               std::ranges::count(*present, address, &net::InterfaceAddress::address) > 0;
+               std::ranges::contains(*present, address, &net::InterfaceAddress::address);
     });
     return addresses;
 }

@@ -17,7 +17,7 @@ Result<> read_networks(net::Netlink& netlink, const Settings& settings, NetworkV
         }
         const auto networks = netlink.connected_networks(family);
         RETURN_IF_ERROR(networks);
-        view.networks.insert(view.networks.end(), networks->begin(), networks->end());
+        view.networks.append_range(*networks);
     }
     return {};
 }

@@ -103,7 +103,7 @@ describe(const WantedAddress& wanted, const Settings& settings, const NetworkVie
 
 void remember_link(std::vector<net::Link>& links, const net::Link& link)
 {
-    if (std::ranges::find(links, link.index, &net::Link::index) == links.end()) {
+    if (!std::ranges::contains(links, link.index, &net::Link::index)) {
         links.push_back(link);
     }
 }
@@ -127,7 +127,7 @@ Result<StartPlan> plan_start(const Settings& settings, const NetworkView& view)
         auto target = describe(wanted, settings, view);
         RETURN_IF_ERROR(target);
         remember_link(plan.links, target->link);
-        plan.to_remove.insert(plan.to_remove.end(), copies.begin(), copies.end());
+        plan.to_remove.append_range(copies);
         plan.to_add.push_back(std::move(*target));
     }
     return plan;

@@ -27,7 +27,7 @@ std::vector<std::string> find_strays(const Settings& settings, const NetworkView
             return link != nullptr && !link->without_arp;
         };
         if (settings.network_namespace.empty() &&
-            std::ranges::count(held, wanted.address, &net::HeldAddress::address) == 0 &&
+            !std::ranges::contains(held, wanted.address, &net::HeldAddress::address) &&
             std::ranges::any_of(copies_of(wanted.address, settings, view), answers)) {
             strays.push_back(net::to_text(wanted.address));
         }

@@ -29,7 +29,7 @@ std::vector<net::InterfaceAddress> all_copies(const Settings& settings, const Ne
     std::vector<net::InterfaceAddress> all;
     for (const auto& wanted : settings.addresses) {
         const auto copies = copies_of(wanted.address, settings, view);
-        all.insert(all.end(), copies.begin(), copies.end());
+        all.append_range(copies);
     }
     return all;
 }

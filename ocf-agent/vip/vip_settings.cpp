@@ -27,10 +27,11 @@ void read_addresses(
     auto list =
         parse_address_list(parameters.text("ip"), mask_name, trim(parameters.text(mask_name)));
     if (parameters.given("ip") && list.addresses.empty() && list.errors.empty()) {
-        list.errors.push_back(ocf::bad_parameter(
-            "ip", parameters.text("ip"), "no address in it", "give at least one address"));
+        list.errors.push_back(
+            ocf::bad_parameter(
+                "ip", parameters.text("ip"), "no address in it", "give at least one address"));
     }
-    result.errors.insert(result.errors.end(), list.errors.begin(), list.errors.end());
+    result.errors.append_range(list.errors);
     const bool complete = list.errors.empty() && !list.addresses.empty();
     if (!complete && environment.globally_unique) {
         return; // with a word left out, the i-th address would be another instance's
@@ -49,11 +50,12 @@ void check_link_local(ReadSettings& result)
 {
     for (const auto& wanted : result.settings.addresses) {
         if (net::is_ipv6_link_local(wanted.address) && result.settings.nic.empty()) {
-            result.errors.push_back(ocf::bad_parameter(
-                "ip",
-                net::to_text(wanted.address),
-                "a link-local address, which could belong to any interface",
-                "name the interface in the parameter nic"));
+            result.errors.push_back(
+                ocf::bad_parameter(
+                    "ip",
+                    net::to_text(wanted.address),
+                    "a link-local address, which could belong to any interface",
+                    "name the interface in the parameter nic"));
         }
     }
 }
@@ -76,18 +78,20 @@ void read_interface(const Parameters& parameters, ReadSettings& result)
         settings.label = nic.substr(colon + 1);
     }
     if (!nic.empty() && !is_interface_name(settings.nic)) {
-        result.errors.push_back(ocf::bad_parameter(
-            "nic", nic, "not an interface name", "give a name that \"ip link\" shows"));
+        result.errors.push_back(
+            ocf::bad_parameter(
+                "nic", nic, "not an interface name", "give a name that \"ip link\" shows"));
     }
     const bool has_blank = settings.label.find_first_of(blanks) != std::string::npos;
     if (settings.label.size() + 2 > longest_label || has_blank) {
-        result.errors.push_back(ocf::bad_parameter(
-            "iflabel",
-            settings.label,
-            "not usable as a label",
-            cat("use a word so short that <nic>:<label> has at most ",
-                longest_label,
-                " characters")));
+        result.errors.push_back(
+            ocf::bad_parameter(
+                "iflabel",
+                settings.label,
+                "not usable as a label",
+                cat("use a word so short that <nic>:<label> has at most ",
+                    longest_label,
+                    " characters")));
     }
 }
 
@@ -105,8 +109,9 @@ void read_broadcast(const Parameters& parameters, ReadSettings& result)
     } else if (address && address->family == net::Family::ipv4) {
         broadcast = Broadcast{Broadcast::Kind::fixed, *address};
     } else {
-        result.errors.push_back(ocf::bad_parameter(
-            "broadcast", text, "not an IPv4 address", "give an IPv4 address, +, - or nothing"));
+        result.errors.push_back(
+            ocf::bad_parameter(
+                "broadcast", text, "not an IPv4 address", "give an IPv4 address, +, - or nothing"));
     }
 }
 
@@ -122,8 +127,9 @@ void read_lifetime(const Parameters& parameters, ReadSettings& result)
     }
     result.settings.preferred_lifetime = parse_number<std::uint32_t>(text);
     if (!result.settings.preferred_lifetime) {
-        result.errors.push_back(ocf::bad_parameter(
-            "preferred_lft", text, "not a number of seconds", "give seconds or \"forever\""));
+        result.errors.push_back(
+            ocf::bad_parameter(
+                "preferred_lft", text, "not a number of seconds", "give seconds or \"forever\""));
     }
 }
 
@@ -131,12 +137,13 @@ void read_namespace(const Parameters& parameters, ReadSettings& result)
 {
     const auto name = trim(parameters.text("network_namespace"));
     result.settings.network_namespace = name;
-    if (name == "." || name == ".." || name.find('/') != std::string_view::npos) {
-        result.errors.push_back(ocf::bad_parameter(
-            "network_namespace",
-            name,
-            "not a name of a network namespace",
-            "give a name that \"ip netns list\" shows"));
+    if (name == "." || name == ".." || name.contains('/')) {
+        result.errors.push_back(
+            ocf::bad_parameter(
+                "network_namespace",
+                name,
+                "not a name of a network namespace",
+                "give a name that \"ip netns list\" shows"));
         result.settings.network_namespace.clear();
     }
 }

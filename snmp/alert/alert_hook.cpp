@@ -46,7 +46,7 @@ std::string set_hook_option(Hook& hook, const std::string& name, const std::stri
     if (name == "events") {
         hook.events = split(value, ", \t");
         const bool are_known = std::ranges::all_of(hook.events, [](const std::string& event) {
-            return std::ranges::count(model::hook_event_names, event) != 0;
+            return std::ranges::contains(model::hook_event_names, event);
         });
         return are_known && !hook.events.empty()
                    ? ""

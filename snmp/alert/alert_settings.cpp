@@ -38,8 +38,7 @@ std::string with_port(std::string_view address)
     const bool ipv6 = address.starts_with('[') || std::ranges::count(address, ':') > 1;
     const bool bare = ipv6 && !address.starts_with('[');
     const auto host = bare ? cat("[", address, "]") : std::string(address);
-    const bool has_port =
-        ipv6 ? host.find("]:") != std::string::npos : host.find(':') != std::string::npos;
+    const bool has_port = ipv6 ? host.contains("]:") : host.contains(':');
     return cat(ipv6 ? "udp6:" : "udp:", host, has_port ? "" : ":162");
 }
 
@@ -54,7 +53,7 @@ public:
     [[nodiscard]] Result<TrapTarget> read() const
     {
         for (const auto& [name, value] : group_) {
-            if (std::ranges::find(known_options, name) == known_options.end()) {
+            if (!std::ranges::contains(known_options, name)) {
                 return wrong(cat("\"", name, "\" is not an option"));
             }
         }

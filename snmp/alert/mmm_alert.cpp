@@ -82,8 +82,9 @@ int notify(
 void notify_all(const mmm::model::Alert& alert, const std::vector<mmm::model::Notification>& news)
 {
     for (const auto& recipient : alert.recipients) {
-        mmm::log::failure(mmm::run_in_background(
-            "mmm-alert", {}, [=] { notify(alert.settings, recipient, [&] { return news; }); }));
+        mmm::log::failure(mmm::run_in_background("mmm-alert", {}, [=] {
+            notify(alert.settings, recipient, [&] { return news; });
+        }));
     }
 }
 
@@ -126,8 +127,9 @@ mmm::Result<AlertCommand> parse_alert_command(const mmm::command::Words& argumen
         return parsed.prints_engine_id || parsed.watches ||
                        !environment_value("CRM_alert_kind").empty()
                    ? mmm::Result<>()
-                   : mmm::command::wrong_usage("this program is run by Pacemaker, not by hand (see "
-                                               "mmm_config alerts)");
+                   : mmm::command::wrong_usage(
+                         "this program is run by Pacemaker, not by hand (see "
+                         "mmm_config alerts)");
     };
     return parse_into(parsed, program, arguments);
 }

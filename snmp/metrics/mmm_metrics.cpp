@@ -56,8 +56,9 @@ Outcome run(const MetricsCommand& command)
     case Kind::print:
         return {page()};
     case Kind::write_file:
-        return told(mmm::replace_file(
-            command.file, page(), mmm::readable_by_all, mmm::Lasting::until_reboot));
+        return told(
+            mmm::replace_file(
+                command.file, page(), mmm::readable_by_all, mmm::Lasting::until_reboot));
     case Kind::listen:
         return serve_documents(command.endpoint, [&](Document document) {
             return document == Document::status ? site.json() : page();

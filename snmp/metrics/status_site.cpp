@@ -71,7 +71,7 @@ Json page_fact(const model::StatusFact& fact)
 Json page_loss(const model::LossForecast& loss)
 {
     auto findings = loss.objections;
-    findings.insert(findings.end(), loss.warnings.begin(), loss.warnings.end());
+    findings.append_range(loss.warnings);
     return Json::object(
         {{"lost", join(loss.lost, ", ")},
          {"outcome", to_text(loss.outcome)},

@@ -73,7 +73,7 @@ Result<> check_is_outvoted(const model::ClusterNode& target)
     if (now == changes->rend() || now->quorate != true) {
         return Error{Errc::refused, "this part of the cluster has no quorum"};
     }
-    if (target.id == 0 || std::ranges::count(now->members, target.id) != 0) {
+    if (target.id == 0 || std::ranges::contains(now->members, target.id)) {
         return Error{Errc::refused, "it is still a member of the cluster, so it keeps its lease"};
     }
     return {};

@@ -12,7 +12,8 @@ from other_build import fail_over, run
 from support.stage import CLEAN_ENV, REPOSITORY
 
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups",
-             "env", "--ignore-environment", *(f"{name}={value}" for name, value in CLEAN_ENV.items()))
+             "env", "--ignore-environment", *(f"{name}={value}" for name, value in CLEAN_ENV.items()),
+             f"PATH={os.path.dirname(shutil.which('g++'))}:{os.path.dirname(shutil.which('cmake'))}:{CLEAN_ENV['PATH']}")
 
 
 def commands():

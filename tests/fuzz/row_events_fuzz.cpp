@@ -26,8 +26,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         for (const auto& cell : image) {
             const auto value = model::sql_value(table.columns.front(), cell).value_or("");
             fuzz::require(std::ranges::count(value, '\'') % 2 == 0);
-            fuzz::require(std::ranges::all_of(
-                value, [](char c) { return c >= ' ' && c <= '~' && c != '\\'; }));
+            fuzz::require(std::ranges::all_of(value, [](char c) {
+                return c >= ' ' && c <= '~' && c != '\\';
+            }));
         }
     }
     const model::WritersRows writer{

@@ -43,7 +43,7 @@ def suspects(root, build, paths):
         # Only with such a name does clang's analyzer look into the included sources.
         unit = root / build / f"UnifiedSource{number}.cpp"
         unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in batch))
-        tidy = [needed("clang-tidy"), "--quiet", f"--header-filter=/({'|'.join(map(re.escape, batch))})$"]
+        tidy = [needed("clang-tidy-22"), "--quiet", f"--header-filter=/({'|'.join(map(re.escape, batch))})$"]
         return [] if complaints([*tidy, unit, "--", *options, *SHORT_ANALYSIS], root) else batch
 
     largest_first = sorted(batches(root, build, paths), key=lambda each: -len(each[1]))
@@ -53,6 +53,6 @@ def suspects(root, build, paths):
 
 def findings(root, build, paths):
     """A new header is among the paths, so nothing is reported of the headers that a file includes."""
-    tidy = [needed("clang-tidy"), "--quiet", "-p", build, "--header-filter=^$"]
+    tidy = [needed("clang-tidy-22"), "--quiet", "-p", build, "--header-filter=^$"]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         return [line for lines in pool.map(lambda path: complaints([*tidy, path], root), paths) for line in lines]

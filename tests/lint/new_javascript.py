@@ -1,9 +1,13 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""New JavaScript files pass ESLint, with the settings of .eslintrc.json."""
+"""New JavaScript files pass ESLint, with the versions and settings of the folder eslint."""
+import pathlib
+import shutil
+import tempfile
+
 from new_files import complaints, needed, only_new
 
-ESLINT = "eslint@8.57.1"  # from npm: Debian's 6.4 cannot read ?. and ??
+SETTINGS = pathlib.Path(__file__).with_name("eslint")
 
 
 def check(tree):
@@ -11,4 +15,10 @@ def check(tree):
 
 
 def findings(root, paths):
-    return complaints([needed("npx"), "--yes", ESLINT, "--format=unix", *paths], root) if paths else []
+    if not paths:
+        return []
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(SETTINGS, folder, dirs_exist_ok=True)
+        eslint = [f"{folder}/node_modules/.bin/eslint", "--config", f"{folder}/eslint.config.mjs"]
+        return (complaints([needed("npm"), "install", "--engine-strict", "--no-audit", "--prefer-offline"], folder)
+                or complaints([*eslint, *paths], root))

@@ -197,12 +197,12 @@ class WithTools(unittest.TestCase):
         with open(os.path.join(self.root, name), "w", encoding="utf-8") as file:
             file.write(text)
 
-    @unittest.skipUnless(shutil.which("clang-format"), "clang-format is not installed")
+    @unittest.skipUnless(shutil.which(layout.TOOL), f"{layout.TOOL} is not installed")
     def test_ill_formatted_code_is_found(self):
         self.write("good.cpp", "int a = 1;\n")
         self.write("bad.cpp", "int   a=1;\n")
-        found = layout.ill_formatted("clang-format", self.root, ["good.cpp", "bad.cpp"])
-        self.assertEqual(found, ["bad.cpp:1: run clang-format -i bad.cpp"])
+        found = layout.ill_formatted(layout.TOOL, self.root, ["good.cpp", "bad.cpp"])
+        self.assertEqual(found, ["bad.cpp:1: run clang-format-22 -i bad.cpp"])
 
     @unittest.skipUnless(shutil.which("shellcheck"), "shellcheck is not installed")
     def test_a_careless_script_is_found(self):

@@ -59,7 +59,7 @@ class TheNewFiles(InAFolder):
 class AMistake(InAFolder):
     def setUp(self):
         super().setUp()
-        for settings in (".clang-tidy", ".eslintrc.json", ".flake8"):
+        for settings in (".clang-tidy", ".flake8"):
             shutil.copy(REPOSITORY / settings, self.root)
 
     def test_in_python_is_found(self):

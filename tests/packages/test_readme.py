@@ -36,6 +36,7 @@ def block_behind(words):
 
 
 @in_the_long_run
+@unittest.skipUnless(shutil.which("micromamba"), "GCC and CMake come from conda-forge, and micromamba is not installed")
 class OnACleanDebian12(unittest.TestCase):
     codename = "bookworm"
 
@@ -47,6 +48,7 @@ class OnACleanDebian12(unittest.TestCase):
         os.chmod(cls.tree, 0o755)
         debian_tree.bootstrap(cls.tree, cls.codename, root.mirror()[0])
         debian_tree.install(cls.tree, "git")  # and no service starts: the network is this machine's
+        shutil.copy(shutil.which("micromamba"), os.path.join(cls.tree, "usr/bin"))
         root.write(os.path.join(cls.tree, "etc/apt/apt.conf.d/yes"), 'APT::Get::Assume-Yes "true";\n')
         cls.typed(f"git config --global safe.directory '*'; git clone -q file:///srv/origin {REPOSITORY}", "/")
 

@@ -87,13 +87,12 @@ def step_of_ci(name):
 
 def test_ci_compiles_the_programs_with_warnings_as_errors(tmp_path):
     for path, script in ((".ci/run", (TESTS.parent / ".ci/run").read_text()),
-                         ("tests/runner/install-packages", "#!/bin/sh\n"),
                          ("tests/run", '#!/bin/sh\necho "$CXX" "$CXXFLAGS" "$@"\n')):
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_text(script)
         (tmp_path / path).chmod(0o755)
     told = subprocess.check_output([tmp_path / ".ci/run"], env={"PATH": os.environ["PATH"]}, text=True)
-    assert told.split() == ["g++-11", "-Werror", "ci"]
+    assert told.split() == ["g++", "-Werror", "ci"]
 
 
 def steps_with_unit_tests(name):

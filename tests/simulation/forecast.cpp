@@ -107,13 +107,14 @@ void compare_with_forecast(
         do_own_files_explain(inputs, forecast.proof, outcome)) {
         return;
     }
-    world().judge.blame(mmm::cat(
-        "the forecast for ",
-        inputs.self.name,
-        " was ",
-        in_words(forecast.proof, forecast.proof_reasons),
-        ", but its agent decided on ",
-        in_words(outcome, reasons)));
+    world().judge.blame(
+        mmm::cat(
+            "the forecast for ",
+            inputs.self.name,
+            " was ",
+            in_words(forecast.proof, forecast.proof_reasons),
+            ", but its agent decided on ",
+            in_words(outcome, reasons)));
 }
 
 } // namespace

@@ -63,8 +63,9 @@ World::World(std::uint64_t seed, Rules its_rules, bool tells_story)
     std::uint32_t number = 0;
     for (const auto* name : {"M1", "M2", "slave1"}) {
         ++number;
-        hosts.push_back(std::make_unique<Host>(
-            name, cat("10.0.0.", number), number, chance.next(), rules.server));
+        hosts.push_back(
+            std::make_unique<Host>(
+                name, cat("10.0.0.", number), number, chance.next(), rules.server));
     }
 }
 

@@ -174,7 +174,7 @@ bool is_rolled_back_without_its_log(const FileTransaction& transaction, bool is_
         event_type::query, event_type::xa_prepare, event_type::compressed_transaction};
     const auto last_type = transaction.last_type;
     return last_type == event_type::xid || is_empty_transaction(transaction) ||
-           (is_last && std::ranges::find(ends, last_type) == ends.end());
+           (is_last && !std::ranges::contains(ends, last_type));
 }
 
 /// The first event names the algorithm right before its own checksum.

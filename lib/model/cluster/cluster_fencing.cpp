@@ -60,7 +60,7 @@ FencingWays ways_to_fence(const ClusterView& view, const std::string& node)
         for (const auto& id : level.devices) {
             devices.push_back(fit[id]);
         }
-        if (std::ranges::count(devices, nullptr) == 0 &&
+        if (!std::ranges::contains(devices, nullptr) &&
             std::ranges::any_of(devices, [](const auto* each) { return can_switch_off(*each); })) {
             ways.levels.push_back(std::move(devices));
         }

@@ -85,7 +85,7 @@ read_addresses(const ClusterView& view, const ResourceDefinition& definition)
         for (std::size_t i = 0; i < addresses.size(); ++i) {
             if (!instance.number || std::cmp_equal(*instance.number, i)) {
                 auto& hosts = addresses[i].hosts;
-                hosts.insert(hosts.end(), instance.nodes.begin(), instance.nodes.end());
+                hosts.append_range(instance.nodes);
             }
         }
     }
@@ -138,7 +138,7 @@ read_writers_resources(const ClusterView& view, const ResourceDefinition& databa
         auto& hosts = found.emplace_back(RoleAddress{resource.id, {}, true}).hosts;
         for (const auto& instance : view.status.instances) {
             if (instance.id == resource.id && holds_addresses(instance) && !instance.failed) {
-                hosts.insert(hosts.end(), instance.nodes.begin(), instance.nodes.end());
+                hosts.append_range(instance.nodes);
             }
         }
     }
@@ -212,17 +212,18 @@ read_address_roles(const ClusterView& view, const ResourceDefinition& database)
             continue;
         }
         const bool exclusive = definition.clone.empty();
-        roles.push_back(ClusterRole{
-            .name = definition.id,
-            .resource = exclusive ? definition.id : definition.clone,
-            .exclusive = exclusive,
-            .follows_promoted =
-                exclusive && follows_promoted(view.configuration, definition, database),
-            .never_on = find_never_on(view.configuration, definition),
-            .preferred_host =
-                exclusive ? find_preferred_host(view.configuration, definition.id) : std::string{},
-            .set_host = exclusive ? value_of(definition.meta, set_host_option) : std::string{},
-            .addresses = read_addresses(view, definition)});
+        roles.push_back(
+            ClusterRole{
+                .name = definition.id,
+                .resource = exclusive ? definition.id : definition.clone,
+                .exclusive = exclusive,
+                .follows_promoted =
+                    exclusive && follows_promoted(view.configuration, definition, database),
+                .never_on = find_never_on(view.configuration, definition),
+                .preferred_host = exclusive ? find_preferred_host(view.configuration, definition.id)
+                                            : std::string{},
+                .set_host = exclusive ? value_of(definition.meta, set_host_option) : std::string{},
+                .addresses = read_addresses(view, definition)});
     }
     std::ranges::sort(roles, {}, &ClusterRole::name);
     return roles;
@@ -238,7 +239,7 @@ void complete_writer(
     auto writer = std::ranges::find_if(roles, &ClusterRole::follows_promoted);
     const bool has_address = writer != roles.end();
     if (!has_address) {
-        if (std::ranges::count(roles, usual_writer_role, &ClusterRole::name) != 0) {
+        if (std::ranges::contains(roles, usual_writer_role, &ClusterRole::name)) {
             return;
         }
         ClusterRole role;

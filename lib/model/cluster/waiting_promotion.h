@@ -24,7 +24,7 @@ waits_for_promotion(const ClusterStatus& status, std::string_view database, std:
     }
     const bool was_refused = last != nullptr && last->task == "promote";
     return std::ranges::any_of(status.instances, [&](const ResourceInstance& instance) {
-        return instance.id == database && std::ranges::count(instance.nodes, host) != 0 &&
+        return instance.id == database && std::ranges::contains(instance.nodes, host) &&
                (instance.role == InstanceRole::promoting || (instance.failed && was_refused));
     });
 }

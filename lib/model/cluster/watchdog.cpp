@@ -55,8 +55,9 @@ std::vector<std::string> watchdog_faults(const WatchdogTimes& times)
                 "\" beside \"watchdog\" in cluster.conf"));
     }
     if (!times.device_sync) {
-        faults.emplace_back("it is unknown how long Corosync waits for a quorum device; check with "
-                            "\"corosync-cmapctl quorum.device\"");
+        faults.emplace_back(
+            "it is unknown how long Corosync waits for a quorum device; check with "
+            "\"corosync-cmapctl quorum.device\"");
     } else if (*times.device_sync >= *times.watchdog) {
         faults.push_back(
             cat("Corosync may wait ",

@@ -59,8 +59,7 @@ bool finds_no_place(const ServerFacts& self)
 bool is_refused(const ServerFacts& self)
 {
     return self.link && self.link->receiver == Receiver::connecting &&
-           std::ranges::find(refusals_of_a_login, self.link->receiver_errno) !=
-               refusals_of_a_login.end();
+           std::ranges::contains(refusals_of_a_login, self.link->receiver_errno);
 }
 
 bool may_stay_stopped(const HostFacts& writer)

@@ -62,7 +62,7 @@ std::optional<std::string> fault_of_link(const HostFacts& self, const HostFacts*
             name,
             " by hand");
     }
-    if (std::ranges::find(source_cannot_give, link.receiver_errno) != source_cannot_give.end() ||
+    if (std::ranges::contains(source_cannot_give, link.receiver_errno) ||
         (source != nullptr && source->facts->binlog_place < link.executed_place)) {
         return cat(
             name,

@@ -29,7 +29,7 @@ constexpr std::array states_of_xa{1397, 1440};
 
 bool is_among(const auto& numbers, int error)
 {
-    return std::ranges::find(numbers, error) != numbers.end();
+    return std::ranges::contains(numbers, error);
 }
 
 /// Error 1030 only passes the storage engine's own number on, which may also mean a full disk.
@@ -38,7 +38,7 @@ bool reports_damage(const ReplicationLink& link)
     constexpr int error_of_the_engine = 1030;
     constexpr std::array crashed_or_missing_file{126, 127, 134, 144, 145, 155, 180, 194};
     const auto is_named = [&link](int number) {
-        return link.applier_error.find(cat("Got error ", number, " ")) != std::string::npos;
+        return link.applier_error.contains(cat("Got error ", number, " "));
     };
     return link.applier_errno == error_of_the_engine
                ? std::ranges::any_of(crashed_or_missing_file, is_named)
@@ -97,7 +97,7 @@ Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again)
     const bool has_receiver_failed = link.receiver == Receiver::stopped && link.receiver_errno != 0;
     // The number stands for every refusal of the source; both families use this word for this one.
     if (has_receiver_failed && is_among(refusals_of_the_source, link.receiver_errno) &&
-        link.receiver_error.find("purged") != std::string::npos) {
+        link.receiver_error.contains("purged")) {
         return {
             Repair::rebuild,
             Defect{

@@ -48,7 +48,7 @@ bool has_stopped_at_definition(const ServerFacts& server)
 {
     constexpr std::array errors_of_rows{1032, 1062, 1451, 1452};
     return server.link && has_stopped_at_difference(server) &&
-           std::ranges::count(errors_of_rows, server.link->applier_errno) == 0;
+           !std::ranges::contains(errors_of_rows, server.link->applier_errno);
 }
 
 bool has_got_past(const HostFacts& other, const ServerFacts& stopped, const ServerFacts& writer)

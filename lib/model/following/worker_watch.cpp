@@ -97,7 +97,7 @@ answer_failure(int error, const Workers& workers, WorkerWatch watch, std::int64_
         return pause_workers(
             std::move(watch), workers, 0, now_ms, cat("a worker has stopped with error ", error));
     }
-    if (workers.hash_scan.empty() || std::ranges::count(errors_of_hash_scan, error) == 0) {
+    if (workers.hash_scan.empty() || !std::ranges::contains(errors_of_hash_scan, error)) {
         return {WorkerChange::none, std::move(watch)};
     }
     watch.paused_hash_scan = workers.hash_scan;

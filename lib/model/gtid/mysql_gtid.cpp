@@ -222,7 +222,7 @@ MysqlGtidSet MysqlGtidSet::united_with(const MysqlGtidSet& other) const
     MysqlGtidSet united = *this;
     for (const auto& [origin, intervals] : other.members_) {
         auto& mine = united.members_[origin];
-        mine.insert(mine.end(), intervals.begin(), intervals.end());
+        mine.append_range(intervals);
         mine = merged(std::move(mine));
     }
     return united;

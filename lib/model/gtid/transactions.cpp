@@ -57,7 +57,7 @@ Transactions Transactions::up_to(const MariadbPosition& position)
 
 Result<Transactions> Transactions::parse(std::string_view text)
 {
-    if (text.find(':') != std::string_view::npos) {
+    if (text.contains(':')) {
         auto set = MysqlGtidSet::parse(text);
         RETURN_IF_ERROR(set);
         return Transactions(std::move(*set));
@@ -106,8 +106,9 @@ Transactions Transactions::merged_with(const Transactions& other) const
 {
     if (const auto mariadb = both_as<MariadbHistory>(value_, other.value_)) {
         const auto& [mine, theirs] = *mariadb;
-        return Transactions(MariadbHistory{
-            mine.position.merged_with(theirs.position), mine.state.merged_with(theirs.state)});
+        return Transactions(
+            MariadbHistory{
+                mine.position.merged_with(theirs.position), mine.state.merged_with(theirs.state)});
     }
     const auto mysql = both_as<MysqlGtidSet>(value_, other.value_);
     return mysql ? Transactions(mysql->first.united_with(mysql->second)) : *this;
@@ -220,7 +221,7 @@ std::vector<ServerIdentity> Transactions::writers_beyond(const Transactions& oth
         for (const auto& range : mariadb->first.state.ranges_beyond(mariadb->second.state)) {
             const ServerIdentity writer{range.server, ""};
             if (is_closed_domain(range.domain, range.server) &&
-                std::ranges::find(writers, writer) == writers.end()) {
+                !std::ranges::contains(writers, writer)) {
                 writers.push_back(writer);
             }
         }

@@ -303,7 +303,7 @@ bool is_earlier_move(const HistoryEntry& entry, const HistoryEntry& than, bool i
 
 bool is_the_same(const HistoryEntry& a, const HistoryEntry& b)
 {
-    if (const auto* move = std::get_if<MoveEntry>(&a), *other = std::get_if<MoveEntry>(&b);
+    if (const auto *move = std::get_if<MoveEntry>(&a), *other = std::get_if<MoveEntry>(&b);
         move != nullptr && other != nullptr) {
         return is_same_move(*move, *other);
     }
@@ -357,8 +357,9 @@ void attach_losses(std::vector<std::string>& lines)
                 losses.clear();
             }
             line_of_move[move->number] = i;
-        } else if (const auto* loss = entry ? std::get_if<LossEntry>(&*entry) : nullptr;
-                   loss != nullptr && loss->term != 0) {
+        } else if (
+            const auto* loss = entry ? std::get_if<LossEntry>(&*entry) : nullptr;
+            loss != nullptr && loss->term != 0) {
             losses.emplace_back(i, *loss);
         }
     }

@@ -40,7 +40,7 @@ CheckProgress after_check(
         for (const auto& doubt : result->doubts) {
             const auto* known = find_alike(last.found, doubt);
             const auto& words = known == nullptr || !rule.looks_twice ? doubt : *known;
-            if (std::ranges::count(now.found, words) > 0) {
+            if (std::ranges::contains(now.found, words)) {
                 continue;
             }
             now.found.push_back(words);
@@ -54,7 +54,7 @@ CheckProgress after_check(
         now.found = std::move(last.found);
         now.doubts = std::move(last.doubts);
         if (last.has_failed &&
-            std::ranges::count(now.doubts, Trouble::unchecked, &Doubt::trouble) == 0) {
+            !std::ranges::contains(now.doubts, Trouble::unchecked, &Doubt::trouble)) {
             now.doubts.push_back(unchecked(rule.question, result.error()));
         }
     }

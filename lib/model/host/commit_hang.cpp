@@ -72,7 +72,7 @@ std::vector<RunningStatement> CommitHang::next_to_end(const StalledWrites& stall
     constexpr std::chrono::seconds time_to_let_go{2};
     auto suspects = suspects_of_stall(stalled, waited_);
     std::erase_if(suspects, [this](const RunningStatement& one) {
-        return std::ranges::count(ended_, one.session) > 0;
+        return std::ranges::contains(ended_, one.session);
     });
     if (ended_.empty() && !suspects.empty()) {
         suspects.resize(1);

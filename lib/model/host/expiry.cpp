@@ -64,8 +64,7 @@ std::optional<std::int64_t> parse_certificate_time(std::string_view text)
 {
     constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
     const auto words = split(text, " :\n");
-    if (words.size() != 7 || words[0].size() != 3 ||
-        months.find(words[0]) == std::string_view::npos) {
+    if (words.size() != 7 || words[0].size() != 3 || !months.contains(words[0])) {
         return std::nullopt;
     }
     std::vector<int> numbers; // day, hour, minute, second, year

@@ -21,7 +21,7 @@ agreed_unreached(std::string_view host, const ByHost& missed, const ByHost& stat
         const auto found = missed.find(other);
         const auto names =
             found == missed.end() ? std::vector<std::string>() : split(found->second);
-        if (std::ranges::find(names, host) == names.end()) {
+        if (!std::ranges::contains(names, host)) {
             return {};
         }
         witnesses.push_back(other);

@@ -33,10 +33,10 @@ Kind kind_of(std::string_view type)
     constexpr std::array control{
         "Format_desc", "Rotate", "Stop", "Previous_gtids", "Heartbeat", "Heartbeat_v2"};
     constexpr std::array prefix{"Anonymous_Gtid", "Intvar", "RAND", "User var", "Rows_query"};
-    if (std::ranges::find(control, type) != control.end()) {
+    if (std::ranges::contains(control, type)) {
         return Kind::control;
     }
-    if (std::ranges::find(prefix, type) != prefix.end()) {
+    if (std::ranges::contains(prefix, type)) {
         return Kind::prefix;
     }
     if (type == "Query") {

@@ -89,7 +89,7 @@ Words without_schemas(Words words)
 
 bool is_one_of(const auto& list, std::string_view word)
 {
-    return std::ranges::find(list, word) != list.end();
+    return std::ranges::contains(list, word);
 }
 
 /// The first word from there on that can be the name of a table.
@@ -207,8 +207,7 @@ std::string written_table(const Words& words)
 
 bool DataWatch::changes_data(std::string_view statement)
 {
-    if (statement.find(emptied_by_restart) != std::string_view::npos &&
-        statement.find("memory table") != std::string_view::npos) {
+    if (statement.contains(emptied_by_restart) && statement.contains("memory table")) {
         return false;
     }
     const auto only = without_comments(statement_only(statement));

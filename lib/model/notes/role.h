@@ -124,7 +124,7 @@ struct Role {
     /// The cluster has demoted or stopped these hosts.
     void hears_of_end(const std::vector<std::string>& hosts)
     {
-        if (std::ranges::find(hosts, writer) != hosts.end()) {
+        if (std::ranges::contains(hosts, writer)) {
             writer.clear();
         }
     }

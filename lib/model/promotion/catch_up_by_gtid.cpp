@@ -113,8 +113,9 @@ private:
                     " and is ignored: it wrote ",
                     peer.facts->executed.beyond(self_.facts->held()),
                     " itself"));
-        } else if (const auto* last = continued_writer();
-                   last != nullptr && was_passed_over(peer, *last)) {
+        } else if (
+            const auto* last = continued_writer();
+            last != nullptr && was_passed_over(peer, *last)) {
             plan_.possible_loss.push_back(
                 cat(peer.name,
                     " has ",
@@ -233,7 +234,7 @@ private:
     [[nodiscard]] std::vector<const HostFacts*> with_self() const
     {
         std::vector<const HostFacts*> hosts{&self_};
-        hosts.insert(hosts.end(), peers_.begin(), peers_.end());
+        hosts.append_range(peers_);
         return hosts;
     }
 
@@ -334,8 +335,9 @@ private:
         const auto has_it = [&](const HostFacts* peer) { return can_give(*peer).covers(pending); };
         if (std::ranges::any_of(peers_, has_it)) {
             have_ = self_.facts->executed;
-            plan_.reasons.emplace_back("replication is stopped; the unapplied transactions of the "
-                                       "relay log are fetched again");
+            plan_.reasons.emplace_back(
+                "replication is stopped; the unapplied transactions of the "
+                "relay log are fetched again");
         } else if (link.first_unapplied) {
             plan_.steps.emplace_back(ApplyKeptRelayLog{*link.first_unapplied});
             plan_.steps.emplace_back(WaitUntilApplied{pending, "the relay log"});
@@ -429,12 +431,13 @@ private:
             if (is_source_behind) {
                 plan_.steps.emplace_back(WaitUntilSourceApplied{goal, source->name});
             }
-            plan_.steps.emplace_back(ReplicateFrom{
-                .host = source->name,
-                .address = source->address,
-                .at_once = has_delay(),
-                .left_out = left_out(*source->facts, goal),
-                .known_own = known_own(*self_.facts, *source->facts)});
+            plan_.steps.emplace_back(
+                ReplicateFrom{
+                    .host = source->name,
+                    .address = source->address,
+                    .at_once = has_delay(),
+                    .left_out = left_out(*source->facts, goal),
+                    .known_own = known_own(*self_.facts, *source->facts)});
             stopped_ = false;
         } else {
             start_applier();
@@ -509,7 +512,7 @@ private:
     void prove()
     {
         const auto proof = prove_completeness(view_, have_);
-        plan_.reasons.insert(plan_.reasons.end(), proof.reasons.begin(), proof.reasons.end());
+        plan_.reasons.append_range(proof.reasons);
         for (const auto& gap : proof.gaps) {
             verdict_.add(gap);
         }

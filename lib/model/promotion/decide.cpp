@@ -160,7 +160,7 @@ Decision decide_opening(const PromotionInputs& inputs, Plan plan, const OpeningF
     const PromotionView view{inputs.self, inputs.peers, inputs.rules};
     if (facts.continues_alone && lacks_replica(inputs) &&
         commits_need_replica(view.opening_durability()) &&
-        std::ranges::find(plan.steps, Step(OpenForWrites{})) != plan.steps.end()) {
+        std::ranges::contains(plan.steps, Step(OpenForWrites{}))) {
         std::erase(plan.steps, Step(RequireAcknowledgement{Durability::lossless}));
         plan.opens_alone = true;
     }

@@ -99,8 +99,8 @@ private:
         } else if (writer.basis == Basis::own_log) {
             proof_.reasons.push_back(
                 cat(view_.self.name, " was the last writer and still has all its transactions"));
-        } else if (const auto missing = lacking(*writer.acknowledged_at_most, reach_);
-                   missing.empty()) {
+        } else if (
+            const auto missing = lacking(*writer.acknowledged_at_most, reach_); missing.empty()) {
             proof_.reasons.push_back(
                 cat(view_.self.name,
                     " will have applied all transactions of ",
@@ -236,22 +236,24 @@ private:
         if (answer != nullptr && (!answer->unread || answer == &view_.self)) {
             // The plan fetches from every source, or refuses, or says why it leaves the host out.
             const auto why = answer == &view_.self ? "" : why_no_source(*answer, view_);
-            return why.empty() ? std::nullopt
-                               : std::optional(Gap{
-                                     cat("only ",
-                                         host,
-                                         " has the transactions up to ",
-                                         lacking(*witness.acknowledged_at_most, reach_).to_text(),
-                                         ", and it cannot be used as a source: ",
-                                         why),
-                                     bring_writer,
-                                     false});
+            return why.empty()
+                       ? std::nullopt
+                       : std::optional(
+                             Gap{cat("only ",
+                                     host,
+                                     " has the transactions up to ",
+                                     lacking(*witness.acknowledged_at_most, reach_).to_text(),
+                                     ", and it cannot be used as a source: ",
+                                     why),
+                                 bring_writer,
+                                 false});
         }
         // With durability=available the gap of a silent writer says it all.
         const bool matters = view_.is_lossless() || (term_.durability == Durability::lossless &&
                                                      !does_writer_answer(view_));
-        return matters ? std::optional(Gap{
-                             cat(host,
+        return matters ? std::optional(
+                             Gap{cat(
+                                 host,
                                  " does not answer and may hold acknowledged transactions that no "
                                  "other host has")})
                        : std::nullopt;

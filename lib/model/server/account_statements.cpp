@@ -36,7 +36,7 @@ bool is_letter_or_digit(char letter)
 bool consists_of(std::string_view text, std::string_view others)
 {
     return !text.empty() && std::ranges::all_of(text, [&](char letter) {
-        return is_letter_or_digit(letter) || others.find(letter) != std::string_view::npos;
+        return is_letter_or_digit(letter) || others.contains(letter);
     });
 }
 

@@ -32,12 +32,12 @@ bool is_as_good(const std::string& value, const ApplierSetting& wanted)
 std::vector<ApplierSetting> applier_settings(const ServerSeries& series, bool uses_gtid)
 {
     if (series.family == ServerFamily::mariadb) {
+        if (!series.has(Capability::workers_for_mixed_engines)) {
+            return {};
+        }
         // "conservative" applies together what the writer has committed together. The default mode
         // applies transactions that change the same rows one by one, with a sync for each.
-        return series.has(Capability::workers_for_mixed_engines)
-                   ? std::vector<
-                         ApplierSetting>{{"slave_parallel_threads", "64"}, {"slave_parallel_mode", "conservative"}}
-                   : std::vector<ApplierSetting>();
+        return {{"slave_parallel_threads", "64"}, {"slave_parallel_mode", "conservative"}};
     }
     // Without GTID the workers wait a minute for a transaction that the writer's death has cut off.
     if (!uses_gtid || !series.has(Capability::crash_safe_workers)) {

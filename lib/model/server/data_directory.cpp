@@ -30,7 +30,7 @@ std::vector<std::string> data_outside(const ServerOptions& options, std::string_
 {
     std::vector<std::string> found;
     for (const auto& [name, value] : options) {
-        if (std::ranges::count(data_options, name) > 0 &&
+        if (std::ranges::contains(data_options, name) &&
             within_datadir(value, datadir).starts_with('/')) {
             found.push_back(cat(name, "=", value));
         }

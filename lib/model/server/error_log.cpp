@@ -70,7 +70,7 @@ template<std::size_t Size>
 bool has_any(std::string_view line, const std::array<std::string_view, Size>& parts)
 {
     return std::ranges::any_of(
-        parts, [line](std::string_view part) { return line.find(part) != std::string_view::npos; });
+        parts, [line](std::string_view part) { return line.contains(part); });
 }
 
 /// MySQL 8 goes on with "[MY-010119] [Server]".
@@ -78,7 +78,7 @@ std::string_view behind_tags(std::string_view line)
 {
     auto rest = trim(line.substr(line.find(error_tag) + error_tag.size()));
     if (rest.starts_with("[MY-")) {
-        for (int tag = 0; tag < 2 && rest.find(']') != std::string_view::npos; ++tag) {
+        for (int tag = 0; tag < 2 && rest.contains(']'); ++tag) {
             rest = trim(rest.substr(rest.find(']') + 1));
         }
     }
@@ -139,7 +139,7 @@ bool tells_of_damage(std::string_view line)
     auto message = to_lower(behind_tags(line));
     message.erase(0, message.starts_with(engine) ? engine.size() : 0);
     return std::ranges::any_of(messages_of_damage, [&](const auto& known) {
-        return message.starts_with(known.first) && message.find(known.second) != std::string::npos;
+        return message.starts_with(known.first) && message.contains(known.second);
     });
 }
 
@@ -184,7 +184,7 @@ std::vector<std::string> error_log_files(
             with_extension_err(pid_file)};
     }
     const auto path = name->starts_with('/') ? *name : cat(datadir, "/", *name);
-    return {last_part(path).find('.') == std::string_view::npos ? cat(path, ".err") : path};
+    return {!last_part(path).contains('.') ? cat(path, ".err") : path};
 }
 
 std::string log_index_file(const OptionList& options, std::string_view datadir)
@@ -196,14 +196,14 @@ std::string log_index_file(const OptionList& options, std::string_view datadir)
     return cat(
         name.starts_with('/') ? "" : cat(datadir, "/"),
         name,
-        last_part(name).find('.') == std::string_view::npos ? ".index" : "");
+        !last_part(name).contains('.') ? ".index" : "");
 }
 
 std::optional<std::string> reason_in_log(std::string_view text)
 {
     std::optional<std::string> without_cause;
     for (const auto& line : split(text, "\n")) {
-        if (line.find(error_tag) != std::string::npos) {
+        if (line.contains(error_tag)) {
             if (!has_any(line, errors_without_cause)) {
                 return as_reason(behind_tags(line));
             }

@@ -16,7 +16,7 @@ std::string encoded_event_name(std::string_view name)
 {
     return percent_encode(name, [](char letter) {
         constexpr std::string_view reserved = "%,:;='\"\\&<>";
-        return letter <= ' ' || letter > '~' || reserved.find(letter) != std::string_view::npos;
+        return letter <= ' ' || letter > '~' || reserved.contains(letter);
     });
 }
 

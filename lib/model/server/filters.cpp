@@ -19,8 +19,8 @@ std::string filter_of_data(std::string_view name, std::string_view value)
         return schema == "mysql" || schema == "sys" || schema == "information_schema" ||
                schema == "performance_schema";
     };
-    const bool is_harmless = name.find("_ignore_") != std::string_view::npos &&
-                             std::ranges::all_of(split(value, ","), is_servers_own);
+    const bool is_harmless =
+        name.contains("_ignore_") && std::ranges::all_of(split(value, ","), is_servers_own);
     return is_harmless ? std::string() : cat(name, "=", value);
 }
 

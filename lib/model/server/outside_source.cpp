@@ -11,7 +11,7 @@ namespace mmm::model {
 
 std::string OutsideSource::name() const
 {
-    return host.find(':') == std::string::npos ? cat(host, ":", port) : cat("[", host, "]:", port);
+    return !host.contains(':') ? cat(host, ":", port) : cat("[", host, "]:", port);
 }
 
 Result<OutsideSource> parse_outside_source(std::string_view text, unsigned usual_port)

@@ -27,7 +27,7 @@ Result<OutsideSource> parse_outside_source(std::string_view text, unsigned usual
 /// True if this writer name is an external source, not a host of the cluster.
 inline bool is_outside(std::string_view writer)
 {
-    return writer.find(':') != std::string_view::npos;
+    return writer.contains(':');
 }
 
 /// Returns the Pacemaker ticket that a database with an external source needs to be promoted:

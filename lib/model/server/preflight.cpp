@@ -94,7 +94,7 @@ void check_variables(Findings& findings, const PreflightHost& self, Rules rules)
         for (const auto& name : split(rule.names)) {
             const auto found = find_variable(all, name);
             const bool is_there = found != all.end();
-            if (!is_there && std::ranges::count(essential_variables, name) == 0) {
+            if (!is_there && !std::ranges::contains(essential_variables, name)) {
                 continue;
             }
             const SeenVariable seen{

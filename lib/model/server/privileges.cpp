@@ -163,9 +163,7 @@ std::vector<Privilege> those_of(const Needs& needs, const ServerSeries& series)
 
 bool is_granted(const Privilege& privilege, const std::vector<std::string>& granted)
 {
-    const auto has = [&](std::string_view name) {
-        return std::ranges::find(granted, name) != granted.end();
-    };
+    const auto has = [&](std::string_view name) { return std::ranges::contains(granted, name); };
     const auto alias = std::ranges::find(
         aliases, privilege.name, &std::pair<std::string_view, std::string_view>::first);
     const auto schema = privilege.object.substr(0, privilege.object.find('.'));
@@ -210,7 +208,7 @@ std::optional<ServerSeries> parse_series(std::string_view name)
     // MySQL has no versions between 5.7 and 8.0.
     const bool exists = family == "mariadb" ||
                         (family == "mysql" && (series->has(Capability::data_dictionary) ||
-                                               std::ranges::count(named_series(), *series) != 0));
+                                               std::ranges::contains(named_series(), *series)));
     return exists && series->has(Capability::supported) ? series : std::nullopt;
 }
 

@@ -127,18 +127,18 @@ bool is_in_force(std::string_view option, std::string_view variable)
     if (wanted == now || (option == "ON" && !now.empty() && now != "0")) {
         return true;
     }
-    if (now.find('/') != std::string::npos) {
+    if (now.contains('/')) {
         auto path =
             trim(std::string_view(wanted).substr(wanted.starts_with("/var/run/") ? 4 : 0), "./");
         if (now.ends_with(".index")) { // MySQL shows "bin.log.index" as "bin.index"
             path = path.substr(0, path.find('.', path.rfind('/') + 1));
         }
-        return !path.empty() && now.find(path) != std::string::npos;
+        return !path.empty() && now.contains(path);
     }
     const auto asked = split(wanted, ", ");
     const auto parts = split(now, ", ");
-    const bool is_partial = now.find('=') != std::string::npos || contains(asked, "traditional") ||
-                            contains(asked, "ansi");
+    const bool is_partial =
+        now.contains('=') || contains(asked, "traditional") || contains(asked, "ansi");
     return (is_partial || asked.size() == parts.size()) &&
            std::ranges::all_of(asked, [&](const auto& part) { return contains(parts, part); });
 }
@@ -157,7 +157,7 @@ command_without_files(const std::string& program, const std::vector<std::string>
     // As nobody: even for its help the program opens the keyring, and creates one that is missing.
     auto argv = split("/usr/bin/setpriv --reuid=65534 --regid=65534 --clear-groups");
     argv.insert(argv.end(), {program, "--no-defaults"});
-    argv.insert(argv.end(), options.begin(), options.end());
+    argv.append_range(options);
     return argv;
 }
 
@@ -172,7 +172,7 @@ RunningSettings without_defaults(RunningSettings running, std::string_view help)
         // The options of components are missing, too; their names have a dot.
         const auto compiled = defaults.find(main_name(name));
         return compiled == defaults.end()
-                   ? origin.second == "statement" && name.find('.') == std::string::npos
+                   ? origin.second == "statement" && !name.contains('.')
                    : shown_value(compiled->second) == shown_value(running.variables.at(name));
     });
     return running;

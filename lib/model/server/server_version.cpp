@@ -128,7 +128,7 @@ std::string ServerSeries::to_text() const
 
 bool is_mariadb(std::string_view version)
 {
-    return version.find("MariaDB") != std::string_view::npos;
+    return version.contains("MariaDB");
 }
 
 bool version_has(std::string_view version, Capability capability)

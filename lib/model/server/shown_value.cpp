@@ -21,8 +21,7 @@ std::string shown_value(std::string_view value)
             return cat(std::uint64_t{*number} << (10 * (unit + 1)));
         }
     }
-    if (text.find('.') != std::string::npos &&
-        text.find_first_not_of("0123456789.") == std::string::npos) {
+    if (text.contains('.') && text.find_first_not_of("0123456789.") == std::string::npos) {
         text.erase(text.find_last_not_of('0') + 1);
         text.resize(text.size() - (text.ends_with('.') ? 1 : 0));
     }

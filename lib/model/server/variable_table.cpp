@@ -174,7 +174,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      [](const SeenVariable& seen) { return seen.value == "IGNORE_ERROR" && !is_known_to_lack(seen, Capability::aborts_at_binlog_error); },
      "IGNORE_ERROR, from 5.7 on", "set {}=ABORT_SERVER in my.cnf", watched},
     {"slave_type_conversions", refused, "the replication SQL thread truncates values that do not fit a column, without an error",
-     [](const SeenVariable& seen) { return seen.value.find("ALL_LOSSY") != std::string_view::npos; },
+     [](const SeenVariable& seen) { return seen.value.contains("ALL_LOSSY"); },
      "ALL_LOSSY", "remove ALL_LOSSY when the tables are the same on all hosts", watched},
     {"slave_run_triggers_for_rbr", refused, "triggers of this replica can change rows that the writer has not changed",
      [](const SeenVariable& seen) { return seen.is_master && seen.value != "NO"; }, "not NO on a master", remove_it, watched},

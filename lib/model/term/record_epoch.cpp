@@ -34,7 +34,7 @@ std::optional<std::vector<std::string>> current_databases(const RecordEpoch& epo
 bool RecordEpoch::is_current(std::string_view resource) const
 {
     const auto current = current_databases(*this);
-    return !current || std::ranges::count(*current, resource) > 0;
+    return !current || std::ranges::contains(*current, resource);
 }
 
 bool RecordEpoch::has_had_terms() const

@@ -93,7 +93,7 @@ void inherit_untold_losses(
     }
     const auto add = [](std::vector<std::string>& lines, const std::vector<std::string>& more) {
         for (const auto& line : more) {
-            if (std::ranges::find(lines, line) == lines.end()) {
+            if (!std::ranges::contains(lines, line)) {
                 lines.push_back(line);
             }
         }

@@ -32,8 +32,7 @@ std::string text_of_names(const std::vector<std::string>& names)
 {
     const auto is_special = [](char letter) {
         constexpr std::string_view special = "%,;=\"\\&<>";
-        return static_cast<unsigned char>(letter) <= ' ' ||
-               special.find(letter) != std::string_view::npos;
+        return static_cast<unsigned char>(letter) <= ' ' || special.contains(letter);
     };
     std::vector<std::string> words;
     words.reserve(names.size());

@@ -23,7 +23,7 @@ constexpr std::int64_t longest_silence_ms = 60000;
 bool may_have_been_outvoted(const MembershipChange& change)
 {
     const auto back = std::ranges::count_if(
-        change.left, [&](auto node) { return std::ranges::count(change.joined, node) != 0; });
+        change.left, [&](auto node) { return std::ranges::contains(change.joined, node); });
     return back > 0 && back >= std::ssize(change.members) - std::ssize(change.joined);
 }
 
@@ -95,8 +95,8 @@ void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std
 void HeardLeases::notice(const MembershipChange& change, std::int64_t now_ms)
 {
     std::erase_if(until_ms_, [&](const auto& lease) {
-        return std::ranges::count(change.joined, lease.first) != 0 ||
-               (std::ranges::count(change.left, lease.first) != 0 &&
+        return std::ranges::contains(change.joined, lease.first) ||
+               (std::ranges::contains(change.left, lease.first) &&
                 now_ms - lease.second > longest_silence_ms);
     });
 }

@@ -18,7 +18,7 @@ std::vector<std::string> name_outsiders(const WriterSurvey& survey)
     auto names = foreign_readers(survey.readers, survey.known_hosts);
     if (names.empty()) {
         for (const auto id : survey.replica_ids) {
-            if (std::ranges::count(survey.host_ids, id) == 0) {
+            if (!std::ranges::contains(survey.host_ids, id)) {
                 names.push_back(cat("server_id ", id));
             }
         }
@@ -49,7 +49,7 @@ OwnReplicas count_own_replicas(const WriterSurvey& survey)
         if (departed == survey.departed.end()) {
             own.acknowledging += acknowledges ? 1U : 0U;
             own.unconfirmed +=
-                !is_confirmed && std::ranges::count(survey.host_ids, id) > 0 ? 1U : 0U;
+                !is_confirmed && std::ranges::contains(survey.host_ids, id) ? 1U : 0U;
         } else if (acknowledges || !is_confirmed) {
             own.unannounced.push_back(departed->second);
             silent_departed += is_confirmed ? 0U : 1U;

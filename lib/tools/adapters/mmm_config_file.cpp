@@ -83,7 +83,7 @@ Result<std::string> read_private(const std::string& path, std::string& warning)
 {
     const Fd file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
 
-    struct stat status {};
+    struct stat status{};
 
     if (!file.valid() || ::fstat(file.get(), &status) != 0) {
         return system_error(cat("read '", path, "'"));
@@ -119,7 +119,7 @@ public:
                 cat("No readable config file ", whole, " in ", join(directories_, ", "), place));
             return;
         }
-        if (std::ranges::find(open_, path) != open_.end()) {
+        if (std::ranges::contains(open_, path)) {
             into.errors.push_back(cat("Configuration file ", path, " includes itself", place));
             return;
         }
@@ -144,7 +144,7 @@ private:
             into.errors.push_back(cat(text.error().message, place));
             return;
         }
-        if (std::ranges::find(into.files, path) == into.files.end()) {
+        if (!std::ranges::contains(into.files, path)) {
             into.files.push_back(path);
         }
         open_.push_back(path);

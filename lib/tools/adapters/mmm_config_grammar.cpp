@@ -67,9 +67,9 @@ std::string_view why_no_directive(std::string_view name, bool has_value)
 {
     if (!is_name(name)) {
         const auto look_alike = find_look_alike(name);
-        return !look_alike.empty()                        ? look_alike
-               : name.find('=') != std::string_view::npos ? "a \"=\" in place of a blank"
-                                                          : std::string_view{};
+        return !look_alike.empty()  ? look_alike
+               : name.contains('=') ? "a \"=\" in place of a blank"
+                                    : std::string_view{};
     }
     return has_value ? std::string_view{} : "no value";
 }
@@ -161,7 +161,7 @@ private:
             read_tag(is_ours_ ? model::without_comment(line) : line);
         } else {
             // A name with a blank behind it has an empty value.
-            const bool has_value = mmm_blanks.find(whole.back()) != std::string_view::npos ||
+            const bool has_value = mmm_blanks.contains(whole.back()) ||
                                    line.find_first_of(mmm_blanks) != std::string_view::npos;
             read_directive(line, has_value);
         }

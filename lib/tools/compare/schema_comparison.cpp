@@ -290,8 +290,7 @@ private:
             give_up(host, *outcome.end);
         } else if (outcome.omission.empty()) {
             ++found.tables;
-            if (std::ranges::count(found.differences, object, &model::DataDifference::object) ==
-                0) {
+            if (!std::ranges::contains(found.differences, object, &model::DataDifference::object)) {
                 found.equal.insert(object.to_text());
             }
         }

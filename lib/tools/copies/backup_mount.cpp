@@ -31,9 +31,9 @@ std::string resolved_path(const std::string& path)
 /// Not true of a bind mount with which systemd confines a service.
 bool begins_other_device(const std::filesystem::path& path)
 {
-    struct stat own {};
+    struct stat own{};
 
-    struct stat parent {};
+    struct stat parent{};
 
     return ::stat(path.c_str(), &own) == 0 && ::stat(path.parent_path().c_str(), &parent) == 0 &&
            own.st_dev != parent.st_dev;

@@ -90,7 +90,7 @@ Result<> take_setting(BackupSettings& settings, const std::string& name, const s
     }
     auto words = words_of(name, value);
     RETURN_IF_ERROR(words);
-    if (!name.ends_with("crypt") && value.find("{}") == std::string::npos) {
+    if (!name.ends_with("crypt") && !value.contains("{}")) {
         return wrong_setting(name, "needs {} in the place of the file's name");
     }
     settings.*(known->second) = std::move(*words);

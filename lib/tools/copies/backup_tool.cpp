@@ -91,8 +91,7 @@ std::optional<std::string> version_in(std::string_view text)
 {
     // "mariadb-backup based on MariaDB server 10.11.6-MariaDB ...", "xtrabackup version 2.4.28 ..."
     for (const auto& word : split(text)) {
-        const bool numbered =
-            word.front() >= '0' && word.front() <= '9' && word.find('.') != std::string::npos;
+        const bool numbered = word.front() >= '0' && word.front() <= '9' && word.contains('.');
         if (numbered) {
             return word;
         }

@@ -42,9 +42,10 @@ std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored wha
     if (values.empty() &&
         host.view.configuration.permanent(host.name, model::attribute_name("kept", database))
             .empty()) {
-        values.insert(mysql::read_host_notes(database)
-                          .value_or({})
-                          .attributes[model::attribute_name(what, database)]);
+        values.insert(
+            mysql::read_host_notes(database)
+                .value_or({})
+                .attributes[model::attribute_name(what, database)]);
         values.erase("");
     }
     return {values.begin(), values.end()};
@@ -184,8 +185,9 @@ Result<> forget_writers(const ThisHost& host)
     mysql::Settings settings;
     settings.resource = host.roles.database;
     // Without this word, missing records would make the first promotion wait for all masters.
-    RETURN_IF_ERROR(mysql::raise_epoch(
-        settings.resource, model::EpochStep::promotion, for_a_tool(), model::terms_begin_anew));
+    RETURN_IF_ERROR(
+        mysql::raise_epoch(
+            settings.resource, model::EpochStep::promotion, for_a_tool(), model::terms_begin_anew));
     return for_each_step(host.roles.hosts, [&](const model::Host& each) {
         if (auto terms = mysql::TermStore(settings).forget(each.name, each.reachable, for_a_tool());
             !terms) {

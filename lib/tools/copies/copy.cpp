@@ -49,8 +49,9 @@ Result<bool> can_note_its_source(const LocalServer& server, CopyWay way)
     constexpr std::chrono::seconds answer_limit{30};
     auto connection = server.connect(Deadline::after(answer_limit));
     RETURN_IF_ERROR(connection);
-    const auto rows = connection->query("SELECT @@global.gtid_slave_pos <> '' OR "
-                                        "@@global.slave_parallel_threads = 0 AS can");
+    const auto rows = connection->query(
+        "SELECT @@global.gtid_slave_pos <> '' OR "
+        "@@global.slave_parallel_threads = 0 AS can");
     RETURN_IF_ERROR(rows);
     return rows->text(0, "can") == "1";
 }
@@ -144,7 +145,7 @@ Result<> take_by_tool(
         const auto version = installed_version(server.binary);
         RETURN_IF_ERROR(version);
         const auto own = model::xtrabackup_options(*version);
-        argv.insert(argv.end(), own.begin(), own.end());
+        argv.append_range(own);
         // It wants this directory to exist even for a stream.
         argv.emplace_back("--target-dir=/tmp");
     }
@@ -196,7 +197,7 @@ Result<> pack(
             members.insert(members.end(), {cat("--directory=", place), name});
         }
     }
-    argv.insert(argv.end(), members.begin(), members.end());
+    argv.append_range(members);
     return run_to_end({.argv = std::move(argv), .output = output}, stopped);
 }
 

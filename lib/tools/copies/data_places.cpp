@@ -121,7 +121,7 @@ Result<> finish_exchange(const DataPlaces& places)
 
 Result<> keep_mode(const DataPlaces& places)
 {
-    struct stat status {};
+    struct stat status{};
 
     return ::stat(places.datadir.c_str(), &status) == 0 &&
                    ::fchmod(
@@ -138,9 +138,9 @@ Result<> remove_tables_elsewhere(const std::string& data, const std::string& in_
     return for_each_step(read_inventory(data).value_or({}).elsewhere, [&](const auto& table) {
         const auto entry = entry_at(table.second);
 
-        struct stat schema {};
+        struct stat schema{};
 
-        struct stat file {};
+        struct stat file{};
 
         const bool goes =
             !needed.contains(table.first) &&

@@ -60,7 +60,7 @@ bool read_names(const Fd& directory, std::vector<std::string>& names)
 
 bool is_mount_at(int directory, const std::string& name)
 {
-    struct statx status {};
+    struct statx status{};
 
     return ::statx(directory, name.c_str(), AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS, &status) == 0 &&
            (status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
@@ -97,7 +97,7 @@ Fd make_entry(const DirectoryEntry& entry)
 
 bool give_to_owner_of(const Fd& directory, const Fd& file)
 {
-    struct stat status {};
+    struct stat status{};
 
     return file.valid() && ::fstat(directory.get(), &status) == 0 &&
            ::fchown(file.get(), status.st_uid, status.st_gid) == 0;
@@ -125,7 +125,7 @@ bool copy_entry(int from, const std::string& name, int to, const std::string& ne
 {
     const auto found = open_entry(from, name, O_PATH);
 
-    struct stat status {};
+    struct stat status{};
 
     if (!found.valid() || ::fstat(found.get(), &status) != 0) {
         return false;

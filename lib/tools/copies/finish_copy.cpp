@@ -58,9 +58,9 @@ Result<CopyPosition> position_of_mysql(const ScratchServer& scratch, Deadline de
     if (facts->link) {
         position.source_log = facts->link->executed_place;
     }
-    const auto clone =
-        connection->query("SELECT BINLOG_FILE AS file, BINLOG_POSITION AS position FROM "
-                          "performance_schema.clone_status");
+    const auto clone = connection->query(
+        "SELECT BINLOG_FILE AS file, BINLOG_POSITION AS position FROM "
+        "performance_schema.clone_status");
     if (clone && !clone->empty()) {
         position.own_log = {
             clone->text(0, "file"),

@@ -70,11 +70,11 @@ Result<std::vector<std::string>> files_needed_to_start(const LocalServer& server
     auto needed = names_in(server.datadir).value_or({});
     std::erase_if(needed, [](const std::string& name) { return !model::is_needed_to_start(name); });
     for (const auto& more : {files->keys, *keyrings}) {
-        needed.insert(needed.end(), more.begin(), more.end());
+        needed.append_range(more);
     }
     needed.push_back(within_datadir(server.config, server.datadir));
     std::erase_if(needed, [&](const std::string& path) {
-        return path.starts_with('/') || path.find("..") != std::string::npos ||
+        return path.starts_with('/') || path.contains("..") ||
                !is_file_or_link(cat(server.datadir, "/", path));
     });
     return needed;

@@ -144,7 +144,7 @@ Result<std::vector<std::string>> logs_in(const std::string& directory)
     std::vector<std::string> logs;
     for (const auto& name : names_in(directory).value_or({})) {
         // A relay log is of the same kind, and has the same transactions.
-        if (name.find("relay") == std::string::npos && is_binary_log(cat(directory, "/", name))) {
+        if (!name.contains("relay") && is_binary_log(cat(directory, "/", name))) {
             logs.push_back(cat(directory, "/", name));
         }
     }

@@ -25,7 +25,7 @@ std::string find_file(std::string_view name)
     for (const auto& directory : config::mmm_config_directories()) {
         auto path = cat(directory, "/", file);
 
-        struct stat status {};
+        struct stat status{};
 
         if (::stat(path.c_str(), &status) == 0) {
             return path;
@@ -42,7 +42,7 @@ void read_into(
 {
     const auto path = find_file(name);
 
-    struct stat status {};
+    struct stat status{};
 
     if (path.empty() || depth > deepest_include || ::stat(path.c_str(), &status) != 0 ||
         !S_ISREG(status.st_mode)) {

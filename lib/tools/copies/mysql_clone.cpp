@@ -70,7 +70,7 @@ install_server(const LocalServer& server, const std::string& workshop, const Sto
     RETURN_IF_ERROR(sandbox);
     const auto place = place_in_sandbox(server, workshop);
     std::vector<std::string> argv{server.binary, "--no-defaults"};
-    argv.insert(argv.end(), options->begin(), options->end());
+    argv.append_range(*options);
     argv.insert(
         argv.end(),
         {"--initialize-insecure",
@@ -126,8 +126,9 @@ private:
 
 void tell_progress(db::Connection& connection, const CloneProgress& progress)
 {
-    const auto rows = connection.query("SELECT SUM(DATA) AS done, SUM(ESTIMATE) AS expected FROM "
-                                       "performance_schema.clone_progress");
+    const auto rows = connection.query(
+        "SELECT SUM(DATA) AS done, SUM(ESTIMATE) AS expected FROM "
+        "performance_schema.clone_progress");
     if (rows && !rows->empty() && progress) {
         progress(
             parse_number<std::uint64_t>(rows->text(0, "done")).value_or(0),
@@ -241,9 +242,7 @@ Result<> check_clone_donor(const LocalServer& server, Deadline deadline)
     }
     const auto granted = db::read_privileges(*connection);
     RETURN_IF_ERROR(granted);
-    const auto has = [&](std::string_view name) {
-        return std::ranges::find(*granted, name) != granted->end();
-    };
+    const auto has = [&](std::string_view name) { return std::ranges::contains(*granted, name); };
     if (has("BACKUP_ADMIN") || has("ALL PRIVILEGES")) {
         return {};
     }

@@ -26,8 +26,9 @@ Result<> add_tablespaces_elsewhere(
     if (!model::version_has(source.version, model::Capability::data_dictionary)) {
         return {};
     }
-    const auto rows = ask("SELECT NAME, PATH FROM information_schema.INNODB_TABLESPACES_BRIEF"
-                          " WHERE PATH LIKE '/%' AND PATH LIKE '%.ibd'");
+    const auto rows =
+        ask("SELECT NAME, PATH FROM information_schema.INNODB_TABLESPACES_BRIEF"
+            " WHERE PATH LIKE '/%' AND PATH LIKE '%.ibd'");
     RETURN_IF_ERROR(rows);
     for (std::size_t row = 0; row < rows->size(); ++row) {
         if (within_datadir(rows->text(row, "PATH"), server.datadir).starts_with('/')) {
@@ -40,8 +41,9 @@ Result<> add_tablespaces_elsewhere(
 /// Listing all tables can take long, so that is done only if an uncommon engine is loaded.
 Result<> add_other_engines(model::CopySource& source, const AskSource& ask, bool sees_all_tables)
 {
-    const auto engines = ask("SELECT ENGINE AS name FROM information_schema.ENGINES "
-                             "WHERE SUPPORT IN ('YES', 'DEFAULT')");
+    const auto engines =
+        ask("SELECT ENGINE AS name FROM information_schema.ENGINES "
+            "WHERE SUPPORT IN ('YES', 'DEFAULT')");
     RETURN_IF_ERROR(engines);
     for (std::size_t row = 0; row < engines->size(); ++row) {
         const auto& engine = engines->text(row, "name");

@@ -31,9 +31,9 @@ Result<std::string> read_committed_end(db::Connection& connection, OwnBinaryLog&
         RETURN_IF_ERROR(rows);
         return file;
     }
-    const auto rows =
-        connection.query("SELECT @@global.gtid_mode AS mode, @@global.gtid_purged AS purged,"
-                         " @@global.gtid_executed AS executed");
+    const auto rows = connection.query(
+        "SELECT @@global.gtid_mode AS mode, @@global.gtid_purged AS purged,"
+        " @@global.gtid_executed AS executed");
     if (!rows || rows->text(0, "mode") != "ON") {
         RETURN_IF_ERROR(rows);
         return Error{Errc::unsupported, "logs are archived by their GTIDs: set gtid_mode=ON"};
@@ -57,10 +57,10 @@ Result<OwnBinaryLog> read_own_binary_log(const LocalServer& server)
     const auto last = read_committed_end(*connection, log);
     log.answered_at = wall_clock();
     // Behind the position: a server that is open now was not closed before it.
-    const auto settings = !last
-                              ? last.error()
-                              : connection->query("SELECT @@global.log_bin_basename AS base,"
-                                                  " @@global.read_only IN ('0', 'OFF') AS is_open");
+    const auto settings = !last ? last.error()
+                                : connection->query(
+                                      "SELECT @@global.log_bin_basename AS base,"
+                                      " @@global.read_only IN ('0', 'OFF') AS is_open");
     const auto files = settings ? connection->query("SHOW BINARY LOGS") : settings.error();
     if (!files) {
         return Error(files.error()).during("asking for the binary log");

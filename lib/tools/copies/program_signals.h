@@ -21,7 +21,7 @@ inline volatile std::sig_atomic_t signal_to_end = 0;
 /// A SIGHUP that is ignored, as under nohup, stays so.
 inline void catch_signals()
 {
-    struct sigaction action {};
+    struct sigaction action{};
 
     action.sa_handler = [](int signal) { signal_to_end = signal; };
     if (::signal(SIGHUP, SIG_IGN) != SIG_IGN) {

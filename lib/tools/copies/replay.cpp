@@ -231,7 +231,7 @@ private:
         const bool misses_memory =
             status.text(0, "Last_SQL_Errno") == row_not_found &&
             std::ranges::any_of(memory_tables_, [&](const std::string& table) {
-                return logged.find(cat(" ", table, ";")) != std::string::npos;
+                return logged.contains(cat(" ", table, ";"));
             });
         if (!misses_memory) {
             const auto number = parse_number<int>(status.text(0, "Last_SQL_Errno")).value_or(0);

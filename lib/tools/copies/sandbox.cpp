@@ -26,8 +26,12 @@ bool set_mount(int directory, const char* path, unsigned flags, std::uint64_t at
 
 Fd mount_of(const Fd& directory)
 {
-    Fd mount(static_cast<int>(::syscall(
-        SYS_open_tree, directory.get(), "", OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_EMPTY_PATH)));
+    Fd mount(
+        static_cast<int>(::syscall(
+            SYS_open_tree,
+            directory.get(),
+            "",
+            OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_EMPTY_PATH)));
     return mount.valid() && set_mount(mount.get(), "", AT_EMPTY_PATH, 0) ? std::move(mount) : Fd();
 }
 

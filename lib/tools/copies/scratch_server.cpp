@@ -94,7 +94,7 @@ arguments_of(const LocalServer& server, const std::string& place, const ScratchW
             ? std::vector<std::string>{"--gtid-mode=OFF", "--enforce-gtid-consistency=OFF"}
             : std::vector<std::string>{};
     for (const auto& more : {apart, gtid, wish.arguments}) {
-        arguments.insert(arguments.end(), more.begin(), more.end());
+        arguments.append_range(more);
     }
     return arguments;
 }
@@ -108,9 +108,9 @@ db::Account new_account()
 /// Also those of servers that were killed on a copy which is still used.
 Result<> drop_scratch_accounts(db::Connection& connection)
 {
-    const auto rows =
-        connection.query("SELECT User AS name FROM mysql.user WHERE Host = 'localhost' AND "
-                         "LEFT(User, 8) = 'mmm_tmp_' AND LENGTH(User) = 16");
+    const auto rows = connection.query(
+        "SELECT User AS name FROM mysql.user WHERE Host = 'localhost' AND "
+        "LEFT(User, 8) = 'mmm_tmp_' AND LENGTH(User) = 16");
     RETURN_IF_ERROR(rows);
     std::vector<std::string> accounts;
     for (std::size_t row = 0; row < rows->size(); ++row) {
@@ -184,7 +184,7 @@ Result<ScratchServer> ScratchServer::start(
     const ScratchWish& wish)
 {
     auto started = start_once(server, directory, stopped, wish);
-    if (started || started.error().message.find(advice_on_half_commits) == std::string::npos) {
+    if (started || !started.error().message.contains(advice_on_half_commits)) {
         return started;
     }
     auto taking_back = wish;

@@ -40,7 +40,7 @@ std::string flattened_options(const std::string& path, int depth)
     constexpr int deepest = 10;
     const auto file = open_guarded(path, O_RDONLY);
 
-    struct stat status {};
+    struct stat status{};
 
     if (depth > deepest || ::fstat(file.get(), &status) != 0 || (status.st_mode & S_IWOTH) != 0) {
         return {};

@@ -42,8 +42,7 @@ std::string value_for_copy(std::string_view name, const std::string& value)
 
 bool names_a_key(std::string_view option)
 {
-    return option.find("key") != std::string_view::npos ||
-           option.find("ssl_") != std::string_view::npos;
+    return option.contains("key") || option.contains("ssl_");
 }
 
 /// A server puts the number of a file in place of the ending: "mysql-bin.log", "mysql-bin.000001".
@@ -103,7 +102,7 @@ std::vector<std::string> options_of_empty_server(const model::OptionList& option
 {
     std::vector<std::string> needed;
     for (const auto& option : options) {
-        if (std::ranges::count(options_for_good, option.name) > 0) {
+        if (std::ranges::contains(options_for_good, option.name)) {
             needed.push_back(cat(
                 "--", option.name, "=", value_for_copy(option.name, option.value.value_or(""))));
         }
@@ -124,7 +123,7 @@ Result<std::string> read_plugin_directory(const LocalServer& server)
     RETURN_IF_ERROR(options);
     // Without the option file, by which the program would open the logs of the running server.
     std::vector<std::string> argv{server.binary, "--no-defaults"};
-    argv.insert(argv.end(), options->begin(), options->end());
+    argv.append_range(*options);
     argv.insert(argv.end(), {"--verbose", "--help"});
     const auto help = run_program_as(server.user, argv, Deadline::after(defaults_limit));
     RETURN_IF_ERROR(help);
@@ -145,7 +144,7 @@ std::string loose_option_file(const model::OptionList& options)
     for (const auto& [name, value, spelling] : options) {
         const bool is_loose = spelling.size() > name.size();
         const auto assigned = value ? "=" + option_value(value_for_copy(name, *value)) : "";
-        if (std::ranges::count(options_not_for_copies, name) == 0) {
+        if (!std::ranges::contains(options_not_for_copies, name)) {
             text += cat(is_loose ? "" : "loose-", spelling, assigned, "\n");
         }
     }

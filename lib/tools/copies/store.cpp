@@ -66,8 +66,12 @@ Result<> put_into_directory(const std::string& top, const std::string& path, con
     const auto whole = cat(top, "/", path);
     const auto part = cat(whole, ".", random_word(8), ".part");
     const auto entry = entry_at(part);
-    const Fd file(::openat(
-        entry.directory.get(), entry.name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+    const Fd file(
+        ::openat(
+            entry.directory.get(),
+            entry.name.c_str(),
+            O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+            0600));
     if (!file.valid()) {
         return system_error(cat("write \"", whole, "\""));
     }

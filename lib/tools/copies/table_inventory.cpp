@@ -36,7 +36,7 @@ Result<> add_file(TableInventory& inventory, const std::string& directory, std::
 {
     const auto path = cat(directory, "/", file);
 
-    struct statx status {};
+    struct statx status{};
 
     if (::statx(
             AT_FDCWD,

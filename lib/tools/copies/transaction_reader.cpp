@@ -41,7 +41,7 @@ Result<TransactionReader> TransactionReader::open(const std::string& path)
 
 Result<TransactionReader> TransactionReader::open(Fd file, std::string name)
 {
-    struct stat status {};
+    struct stat status{};
 
     if (!file.valid() || ::fstat(file.get(), &status) != 0) {
         return system_error(cat("read \"", name, "\""));

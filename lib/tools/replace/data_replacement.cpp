@@ -52,11 +52,13 @@ Result<> keep_and_report_old_data(
 {
     RETURN_IF_ERROR(copies::keep_old_data(places));
     if (const auto bytes = copies::bytes_of_kept_data(places); bytes > 0) {
-        log::failure(cluster::PacemakerTools().set_permanent_attribute(
-            model::attribute_name("old-data", database),
-            encode_field(cat(model::size_text(bytes), " in ", copies::place_of_kept_data(places))),
-            host,
-            Deadline::after(std::chrono::seconds(30))));
+        log::failure(
+            cluster::PacemakerTools().set_permanent_attribute(
+                model::attribute_name("old-data", database),
+                encode_field(
+                    cat(model::size_text(bytes), " in ", copies::place_of_kept_data(places))),
+                host,
+                Deadline::after(std::chrono::seconds(30))));
     }
     return {};
 }
@@ -131,15 +133,18 @@ Result<> DataReplacement::exchange_and_finish(const Action& exchange) const
          {model::attribute_name("compared", database),
           model::attribute_name("crashed", database),
           model::attribute_name("written", database)}) {
-        log::failure(cluster::PacemakerTools().delete_permanent_attribute(
-            name, order_.host, Deadline::after(std::chrono::seconds(30))));
-        log::failure(mysql::change_notes(
-            database, [&](model::HostNotes& notes) { notes.attributes.erase(name); }));
+        log::failure(
+            cluster::PacemakerTools().delete_permanent_attribute(
+                name, order_.host, Deadline::after(std::chrono::seconds(30))));
+        log::failure(mysql::change_notes(database, [&](model::HostNotes& notes) {
+            notes.attributes.erase(name);
+        }));
     }
-    RETURN_IF_ERROR(cluster::PacemakerTools().delete_permanent_attribute(
-        model::attribute_name("mmm-joining"),
-        order_.host,
-        Deadline::after(std::chrono::seconds(30))));
+    RETURN_IF_ERROR(
+        cluster::PacemakerTools().delete_permanent_attribute(
+            model::attribute_name("mmm-joining"),
+            order_.host,
+            Deadline::after(std::chrono::seconds(30))));
     if (order_.new_data == NewData::goes_back_on_all_hosts) {
         RETURN_IF_ERROR(mysql::change_notes(database, &model::HostNotes::cluster_restored));
     }

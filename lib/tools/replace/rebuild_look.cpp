@@ -264,7 +264,7 @@ Result<bool> confirms_damage(const copies::ThisHost& host)
     auto connection = host.server.connect(Deadline::after(std::chrono::days(1)));
     RETURN_IF_ERROR(connection);
     for (auto& name : names) {
-        if (name.find('@') != std::string::npos) { // "@002d" is a hyphen
+        if (name.contains('@')) { // "@002d" is a hyphen
             const auto decoded = connection->query(
                 cat("SELECT CONVERT(CONVERT(BINARY ",
                     connection->quoted(name),

@@ -16,7 +16,7 @@ find_server(const model::ClusterStatus& status, std::string_view resource, std::
 {
     ServerThere there;
     for (const auto& instance : status.instances) {
-        if (instance.id == resource && std::ranges::count(instance.nodes, host) > 0) {
+        if (instance.id == resource && std::ranges::contains(instance.nodes, host)) {
             there.active = true;
             there.starting = instance.role == InstanceRole::starting;
             there.stopping = instance.role == InstanceRole::stopping;

@@ -61,7 +61,7 @@ std::string_view value_in(const ServerInUse& server, std::string_view name)
 /// An address or a pattern of addresses has digits and signs only, or a colon.
 bool is_host_name(std::string_view host)
 {
-    return host != "localhost" && host.find(':') == std::string_view::npos &&
+    return host != "localhost" && !host.contains(':') &&
            host.find_first_not_of("0123456789.%_/") != std::string_view::npos;
 }
 

@@ -67,7 +67,7 @@ std::string objection_to(const DescribedSetting& setting, const HostSituation& s
     for (const auto& rule : model::variable_table()) {
         const auto names = split(rule.names);
         if (rule.treatment == model::Treatment::refused && rule.is_bad != nullptr &&
-            std::ranges::count(names, model::modern_name(setting.name), model::modern_name) > 0 &&
+            std::ranges::contains(names, model::modern_name(setting.name), model::modern_name) &&
             rule.is_bad({setting.name, setting.entry.value, all, situation.series, true})) {
             return std::string(rule.reason);
         }

@@ -87,7 +87,7 @@ std::string passwords_text(const HostAccounts& accounts, const HostSituation& si
     std::vector<MmmAccount> all{accounts.agent, accounts.replication};
     for (const auto& user : situation.running_users) {
         const auto password = present_password(situation, user);
-        if (password && std::ranges::count(all, user, &MmmAccount::user) == 0) {
+        if (password && !std::ranges::contains(all, user, &MmmAccount::user)) {
             all.push_back({user, *password});
         }
     }
@@ -161,10 +161,11 @@ void add_monitoring_account(
             MakeAccounts{{account.user}, plan_account_change(situation.series, wanted, grants)});
     }
     if (situation.monitor_file != file) {
-        steps.emplace_back(MachineStep{
-            cat("write the monitoring's password into ", monitor_path),
-            split(cat("install -D -m 640 -o root -g haclient /dev/stdin ", monitor_path)),
-            file});
+        steps.emplace_back(
+            MachineStep{
+                cat("write the monitoring's password into ", monitor_path),
+                split(cat("install -D -m 640 -o root -g haclient /dev/stdin ", monitor_path)),
+                file});
     }
     std::vector<std::string> dropped;
     for (const auto& address : situation.account_use.earlier_addresses) {
@@ -188,7 +189,7 @@ Result<bool> skips_name_resolve(const model::MmmConfig& config, const HostSituat
     constexpr std::size_t shown = 10;
     auto accounts = accounts_with_host_names(situation.server);
     const auto count = accounts.size();
-    if (count == 0 || situation.settings.find("\nskip_name_resolve\n") != std::string::npos) {
+    if (count == 0 || situation.settings.contains("\nskip_name_resolve\n")) {
         return true;
     }
     accounts.resize(std::min(count, shown));
@@ -213,8 +214,8 @@ std::uint64_t server_id_of(const HostSituation& situation, std::size_t place)
 std::optional<bool> has_new_semi_sync_names(const HostSituation& situation)
 {
     auto plugins = situation.installed_semi_sync;
-    const bool are_ours = situation.settings.find("semisync_") != std::string::npos &&
-                          !keeps_semi_sync_names(situation.settings);
+    const bool are_ours =
+        situation.settings.contains("semisync_") && !keeps_semi_sync_names(situation.settings);
     for (const auto& side :
          split(plugins.empty() && !are_ours ? "master slave source replica" : "")) {
         if (situation.survey.variables.contains(cat("rpl_semi_sync_", side, "_enabled"))) {
@@ -314,9 +315,10 @@ void add_changes_of_running_server(
 {
     const auto& server = situation.survey;
     if (place.server_id != situation.server_id) {
-        steps.emplace_back(ChangeRunningServer{
-            cat("change the server_id from ", situation.server_id, " to ", place.server_id),
-            {cat("SET GLOBAL server_id = ", place.server_id, ";\n")}});
+        steps.emplace_back(
+            ChangeRunningServer{
+                cat("change the server_id from ", situation.server_id, " to ", place.server_id),
+                {cat("SET GLOBAL server_id = ", place.server_id, ";\n")}});
     }
     if (auto statements = gtid_statements(server, place); !statements.empty()) {
         steps.emplace_back(
@@ -345,9 +347,10 @@ Result<> add_account_steps(
         steps.emplace_back(WritePasswords{passwords_path(config), passwords});
         // A link with an account of the site's own has a password of its own.
         if (situation.replicates && situation.survey.link_user == accounts->replication.user) {
-            steps.emplace_back(TellReplica{
-                cat("SET autocommit = 1;\nSET sql_mode = '';\n",
-                    password_of_replica(situation.series, accounts->replication.password))});
+            steps.emplace_back(
+                TellReplica{
+                    cat("SET autocommit = 1;\nSET sql_mode = '';\n",
+                        password_of_replica(situation.series, accounts->replication.password))});
         }
     }
     const auto& present = situation.server.accounts;
@@ -356,14 +359,14 @@ Result<> add_account_steps(
         steps.emplace_back(step_to_drop(situation, dropped));
     }
     // Before the settings that name them: a server does not start without its certificate.
-    steps.insert(
-        steps.end(), situation.certificates.steps.begin(), situation.certificates.steps.end());
+    steps.append_range(situation.certificates.steps);
     if (const auto& expiring = situation.expiring_accounts; !expiring.empty()) {
-        steps.emplace_back(EndExpiry{
-            expiring,
-            model::on_this_server_only(
-                situation.series,
-                cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
+        steps.emplace_back(
+            EndExpiry{
+                expiring,
+                model::on_this_server_only(
+                    situation.series,
+                    cat("ALTER USER ", join(expiring, ", "), " PASSWORD EXPIRE NEVER;\n"))});
     }
     if (config.top.given("monitoring_password")) {
         add_monitoring_account(config, situation, steps);
@@ -403,10 +406,11 @@ Result<> add_setting_steps(
     if (!option_file.empty()) {
         // Appended, so that the file keeps its mode and label. Not the whole folder: other files
         // may lie there unread.
-        steps.emplace_back(MachineStep{
-            cat("include ", situation.settings_path, " at the end of ", option_file),
-            {"tee", "--append", option_file},
-            cat("\n!include ", situation.settings_path, "\n")});
+        steps.emplace_back(
+            MachineStep{
+                cat("include ", situation.settings_path, " at the end of ", option_file),
+                {"tee", "--append", option_file},
+                cat("\n!include ", situation.settings_path, "\n")});
     }
     if (restarts) {
         steps.emplace_back(
@@ -615,7 +619,7 @@ plan_host(const model::MmmConfig& config, const HostSituation& situation)
     if (situation.has_sample_cluster) {
         steps.emplace_back(LeaveSampleCluster{});
     }
-    steps.insert(steps.end(), situation.machine_steps.begin(), situation.machine_steps.end());
+    steps.append_range(situation.machine_steps);
     if (config.top.given("cluster_password") && !situation.has_cluster_password &&
         (!situation.has_cluster || situation.is_hacluster_locked)) {
         steps.emplace_back(SetClusterPassword{config.top.text("cluster_password")});

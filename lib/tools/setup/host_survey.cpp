@@ -176,9 +176,10 @@ private:
         const auto answer = ask("SELECT CONCAT(@@GLOBAL.server_id, ' ', VERSION())");
         if (!answer) {
             return Error(answer.error())
-                .during("could not query the server as root (if root has a password, put it into "
-                        "/root/.my.cnf; the temporary password of a new MySQL must first be "
-                        "changed by ALTER USER)");
+                .during(
+                    "could not query the server as root (if root has a password, put it into "
+                    "/root/.my.cnf; the temporary password of a new MySQL must first be "
+                    "changed by ALTER USER)");
         }
         // Distributions say more behind the version: "11.8.9-MariaDB-0+deb13u1 from Debian".
         const auto words = split(*answer);
@@ -192,8 +193,9 @@ private:
         if (!model::offers_clone(words[1])) {
             return {};
         }
-        const auto plugin = ask("SELECT PLUGIN_STATUS FROM information_schema.PLUGINS WHERE "
-                                "PLUGIN_NAME = 'clone'");
+        const auto plugin =
+            ask("SELECT PLUGIN_STATUS FROM information_schema.PLUGINS WHERE "
+                "PLUGIN_NAME = 'clone'");
         situation_.lacks_clone = plugin && trim(*plugin).empty();
         RETURN_IF_ERROR(plugin);
         return {};
@@ -261,7 +263,7 @@ private:
             !trim(*schemas).empty() || situation_.survey.is_in_use();
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
-                return std::ranges::find(lines, account) != lines.end();
+                return std::ranges::contains(lines, account);
             });
         situation_.lets_agent_in = bool(host_.run(
             {std::string(db::without_login_paths),
@@ -293,7 +295,7 @@ private:
                                     ? model::replication_privileges(series)
                                     : model::agent_privileges(series);
             situation_.lacks_privileges |= !model::not_granted(needed, granted).empty();
-            situation_.has_outdated_login |= native->find(account) != std::string::npos;
+            situation_.has_outdated_login |= native->contains(account);
         }
         return {};
     }
@@ -305,11 +307,12 @@ private:
                 .value_or(0) == 0) {
             return {};
         }
-        const auto by_default = ask(
-            situation_.series.family == model::ServerFamily::mysql
-                ? cat(all_accounts, " WHERE password_lifetime IS NULL")
-                : std::string("SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.global_priv "
-                              "WHERE IFNULL(JSON_VALUE(Priv, '$.password_lifetime'), -1) = -1"));
+        const auto by_default =
+            ask(situation_.series.family == model::ServerFamily::mysql
+                    ? cat(all_accounts, " WHERE password_lifetime IS NULL")
+                    : std::string(
+                          "SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.global_priv "
+                          "WHERE IFNULL(JSON_VALUE(Priv, '$.password_lifetime'), -1) = -1"));
         RETURN_IF_ERROR(by_default);
         const auto lines = split(*by_default, "\n");
         std::ranges::copy_if(
@@ -433,8 +436,9 @@ private:
     {
         if (!situation_.has_cluster) {
             situation_.running_member =
-                ask_other_hosts("SELECT ID FROM information_schema.PROCESSLIST WHERE HOST = "
-                                "'localhost' AND USER = SUBSTRING_INDEX(USER(), '@', 1)")
+                ask_other_hosts(
+                    "SELECT ID FROM information_schema.PROCESSLIST WHERE HOST = "
+                    "'localhost' AND USER = SUBSTRING_INDEX(USER(), '@', 1)")
                     .first;
         }
         return {};
@@ -489,7 +493,7 @@ private:
             const auto login =
                 exists ? ask_host(*config_.host(situation_.name), login_of(account), "DO 1")
                        : std::string();
-            if (!login && login.error().message.find("ERROR 1045") != std::string::npos) {
+            if (!login && login.error().message.contains("ERROR 1045")) {
                 situation_.taken_users.push_back(account.user);
             }
         }

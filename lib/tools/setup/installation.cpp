@@ -100,7 +100,7 @@ Result<std::string> find_settings_path(ThisHost& host, const Installation& insta
 std::vector<std::string> warnings_of_upgrades(ThisHost& host, const model::ServerSeries& series)
 {
     const auto says = [&](const std::vector<std::string>& argv, std::string_view word) {
-        return host.run(argv).value_or("").find(word) != std::string::npos;
+        return host.run(argv).value_or("").contains(word);
     };
     if (series.family != model::ServerFamily::mysql ||
         !host.exists("/usr/bin/unattended-upgrade") || says({"apt-mark", "showhold"}, "mysql") ||

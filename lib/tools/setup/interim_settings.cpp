@@ -30,8 +30,9 @@ bool is_of_role(const std::string& option)
 bool needs_the_clusters_links(const std::string& option)
 {
     return contains(
-        split("gtid_strict_mode binlog_format slave_net_timeout replica_net_timeout "
-              "auto_increment_increment auto_increment_offset"),
+        split(
+            "gtid_strict_mode binlog_format slave_net_timeout replica_net_timeout "
+            "auto_increment_increment auto_increment_offset"),
         option);
 }
 
@@ -55,7 +56,7 @@ std::string interim_settings(std::string_view settings, std::string_view present
 
 bool are_interim(std::string_view settings)
 {
-    return settings.find(held_back_mark) != std::string_view::npos;
+    return settings.contains(held_back_mark);
 }
 
 std::string final_settings(std::string_view settings)

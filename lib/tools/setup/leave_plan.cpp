@@ -80,8 +80,9 @@ void find_leave_stage(const model::ClusterView& view, const model::MmmView& role
     if (plan.writer.empty() || model::value_of(meta, "target-role") != "Stopped") {
         plan.writer = roles.writer();
         if (plan.writer.empty()) {
-            plan.obstacles.emplace_back("no host is the writer, so it is unknown which one has all "
-                                        "commits; see mmm_control why");
+            plan.obstacles.emplace_back(
+                "no host is the writer, so it is unknown which one has all "
+                "commits; see mmm_control why");
         }
         return;
     }
@@ -151,8 +152,9 @@ Result<LeavePlan> plan_leave(const model::ClusterView& view)
         add_leaving_roles(view.configuration, *roles, plan);
         find_leave_stage(view, *roles, plan);
         if (roles->mode == model::MonitorMode::passive || !roles->unmanaged.empty()) {
-            plan.obstacles.emplace_back("Pacemaker does not manage the database or an address now, "
-                                        "and would not stop it; see mmm_control why");
+            plan.obstacles.emplace_back(
+                "Pacemaker does not manage the database or an address now, "
+                "and would not stop it; see mmm_control why");
         }
     }
     if (!view.status.quorate) {

@@ -29,8 +29,7 @@ std::optional<std::string> host_of_account(std::string_view account, std::string
 bool is_network(std::string_view host)
 {
     return host.empty() || host.find_first_of("%/") != std::string_view::npos ||
-           (host.find('_') != std::string_view::npos &&
-            host.find_first_not_of("0123456789._") == std::string_view::npos);
+           (host.contains('_') && host.find_first_not_of("0123456789._") == std::string_view::npos);
 }
 
 void add_once(std::vector<std::string>& list, std::string entry)

@@ -115,7 +115,7 @@ private:
     /// The file only grows: servers show their earlier certificates until they restart.
     void trust(const std::string& heading, const std::string& certificate, std::string_view whom)
     {
-        if (trusted_.find(heading) == std::string::npos) {
+        if (!trusted_.contains(heading)) {
             trusted_ +=
                 cat(trusted_.empty() || trusted_.ends_with('\n') ? "" : "\n", heading, certificate);
             plan_.steps.push_back(
@@ -130,10 +130,10 @@ private:
     {
         const auto source = model::parse_outside_source(config_.top.text("source"));
         const auto heading = source ? cat("# the source ", source->name(), "\n") : "";
-        if (!source || trusted_.find(heading) != std::string::npos) {
+        if (!source || trusted_.contains(heading)) {
             return;
         }
-        const bool is_ipv6 = source->host.find(':') != std::string::npos;
+        const bool is_ipv6 = source->host.contains(':');
         const auto shown = host_.run(
             {"timeout",
              "10",
@@ -160,9 +160,10 @@ private:
     {
         plan_.is_ours = true;
         if (!has_secret()) {
-            warn("cluster.conf has no tls_secret, so the hosts cannot verify each other's "
-                 "certificates. Add the same line \"tls_secret WORD\" on all hosts, with a word of "
-                 "\"openssl rand -hex 16\", and repeat this command");
+            warn(
+                "cluster.conf has no tls_secret, so the hosts cannot verify each other's "
+                "certificates. Add the same line \"tls_secret WORD\" on all hosts, with a word of "
+                "\"openssl rand -hex 16\", and repeat this command");
         }
         auto addresses = role_addresses(config_);
         addresses.insert(addresses.begin(), config_.host(server_.name)->text("ip"));
@@ -231,7 +232,7 @@ bool lacks_authority(const model::MmmConfig& config, ThisHost& host)
         return false;
     }
     const auto authority = tls::Authority::of_secret(config.top.text("tls_secret"));
-    return authority && trusted->find(authority->name()) == std::string::npos;
+    return authority && !trusted->contains(authority->name());
 }
 
 Result<> forget_verified_servers(ThisHost& host)

@@ -172,8 +172,7 @@ bool includes_settings(std::string_view option_file, const std::string& path)
 {
     const auto included = model::includes_in(option_file);
     return contains(included.files, path) ||
-           std::ranges::count(included.directories, path.substr(0, path.rfind('/')), plain_path) >
-               0;
+           std::ranges::contains(included.directories, path.substr(0, path.rfind('/')), plain_path);
 }
 
 } // namespace mmm::config_tool

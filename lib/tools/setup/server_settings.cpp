@@ -144,17 +144,17 @@ bool loads_new_semi_sync(const ServerSeries& series, const PlaceInCluster& place
 
 bool keeps_semi_sync_names(std::string_view settings)
 {
-    return settings.find(kept_plugins_comment) != std::string_view::npos;
+    return settings.contains(kept_plugins_comment);
 }
 
 bool syncs_relay_log(std::string_view settings)
 {
-    return settings.find("\nsync_relay_log = 1\n") != std::string_view::npos;
+    return settings.contains("\nsync_relay_log = 1\n");
 }
 
 bool limits_log(std::string_view settings)
 {
-    return settings.find("expire_logs_days = ") != std::string_view::npos;
+    return settings.contains("expire_logs_days = ");
 }
 
 std::string effect_of_log_limit()

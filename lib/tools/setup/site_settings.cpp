@@ -53,7 +53,7 @@ void SiteSettings::keep(const std::vector<std::string>& more)
 {
     const auto earlier = kept;
     std::ranges::copy_if(more, std::back_inserter(kept), [&](const std::string& line) {
-        return std::ranges::count(earlier, name_in_line(line), name_in_line) == 0;
+        return !std::ranges::contains(earlier, name_in_line(line), name_in_line);
     });
 }
 

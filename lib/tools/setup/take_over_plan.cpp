@@ -575,9 +575,10 @@ statements_for_cluster(const ServerSurvey& server, std::string_view settings)
 {
     const auto wanted = with_settings(server.variables, settings);
     std::vector<std::string> statements;
-    for (const auto& name : split("sync_binlog innodb_flush_log_at_trx_commit gtid_strict_mode "
-                                  "binlog_format slave_net_timeout auto_increment_increment "
-                                  "auto_increment_offset slave_connections_needed_for_purge")) {
+    for (const auto& name : split(
+             "sync_binlog innodb_flush_log_at_trx_commit gtid_strict_mode "
+             "binlog_format slave_net_timeout auto_increment_increment "
+             "auto_increment_offset slave_connections_needed_for_purge")) {
         const auto known =
             wanted.contains(model::modern_name(name)) ? model::modern_name(name) : name;
         if (wanted.contains(known) && wanted.at(known) != server.variable(known)) {

@@ -64,7 +64,7 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
 {
     constexpr int not_found = 127;
     std::vector<std::string> words{"/usr/bin/env"};
-    words.insert(words.end(), argv.begin(), argv.end());
+    words.append_range(argv);
     const auto done = run_program(words, Deadline::after(patience), input);
     RETURN_IF_ERROR(done);
     if (done->exit_status == not_found) {
@@ -83,7 +83,7 @@ Result<> RealHost::run_to_its_end(const std::vector<std::string>& argv)
 {
     constexpr std::chrono::hours two_weeks{14 * 24};
     std::vector<std::string> words{"/usr/bin/env"};
-    words.insert(words.end(), argv.begin(), argv.end());
+    words.append_range(argv);
     const auto done = run_program(words, Deadline::after(two_weeks));
     RETURN_IF_ERROR(done);
     std::fputs(printable_lines(done->standard_output).c_str(), stderr);

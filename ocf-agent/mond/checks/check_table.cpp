@@ -69,7 +69,10 @@ Result<Checked> check_stalls(const ocf::Call& call)
 
 Checked as_risk(const std::optional<model::Fault>& fault)
 {
-    return fault ? Checked{{{model::Trouble::risk, fault->cause, fault->next}}} : Checked();
+    if (!fault) {
+        return {};
+    }
+    return {{{model::Trouble::risk, fault->cause, fault->next}}};
 }
 
 Result<Checked> check_engines(const mysql::Settings& settings, const ocf::Call& /*call*/)
@@ -98,13 +101,15 @@ Result<Checked> check_nftables(const mysql::Settings& settings, const ocf::Call&
         RETURN_IF_ERROR(held);
         return Checked();
     }
-    return as_risk(model::Fault{
-        {},
-        cat("if this host is cut off as the writer, it cannot hold back its clients, and commits "
-            "that they cancel can be lost (",
-            held.error().message,
-            ")"),
-        "install nftables"});
+    return as_risk(
+        model::Fault{
+            {},
+            cat("if this host is cut off as the writer, it cannot hold back its clients, and "
+                "commits "
+                "that they cancel can be lost (",
+                held.error().message,
+                ")"),
+            "install nftables"});
 }
 
 /// For upkeep, which has no result.

@@ -109,8 +109,9 @@ void try_host(
         mysql::encrypted_if_offered(*endpoint), mysql::link_tls_files(settings));
     if (const auto tried = try_replication(settings, {host, as_link, accounts.replication});
         !tried) {
-        doubts.push_back(model::doubt_of_login(
-            host, accounts.replication.user, tried.error(), settings.credentials));
+        doubts.push_back(
+            model::doubt_of_login(
+                host, accounts.replication.user, tried.error(), settings.credentials));
     }
 }
 
@@ -177,19 +178,21 @@ Result<model::Checked> OwnAccounts::run(const ocf::Call& call)
         std::exchange(statements_, read->statements) != read->statements && !was_refusing;
     // Only the time of a change leaves this host: the digest is made of password hashes.
     if (read->digest != digest_ || may_have_changed) {
-        RETURN_IF_ERROR(cluster::PacemakerTools().set_private_attribute(
-            model::attribute_name("accounts", resource),
-            cat(wall_clock_ms()),
-            call.deadline,
-            call.environment.node));
+        RETURN_IF_ERROR(
+            cluster::PacemakerTools().set_private_attribute(
+                model::attribute_name("accounts", resource),
+                cat(wall_clock_ms()),
+                call.deadline,
+                call.environment.node));
         digest_ = read->digest;
     }
     std::vector<model::Doubt> doubts;
     if (!read->unread.empty()) {
-        doubts.push_back(model::unchecked(
-            "when the passwords of the cluster's accounts expire",
-            {Errc::access_denied, read->unread},
-            "\"mmm_config host\" grants the privilege"));
+        doubts.push_back(
+            model::unchecked(
+                "when the passwords of the cluster's accounts expire",
+                {Errc::access_denied, read->unread},
+                "\"mmm_config host\" grants the privilege"));
     }
     const auto tls = mysql::link_tls_files(settings_);
     for (const auto& path : {tls.ca, tls.certificate}) {

@@ -85,7 +85,7 @@ model::WaitingSettings compare_options(
 
 std::int64_t last_change_of(const std::string& path)
 {
-    struct stat status {};
+    struct stat status{};
 
     return ::stat(path.c_str(), &status) != 0
                ? 0
@@ -100,7 +100,7 @@ std::int64_t last_change_of_options(const std::string& config)
     for (std::size_t i = 0; i < std::min(files.size(), most_files); ++i) {
         last = std::max(last, last_change_of(files[i]));
         const auto included = model::includes_in(read_guarded(files[i]));
-        files.insert(files.end(), included.files.begin(), included.files.end());
+        files.append_range(included.files);
         for (const auto& directory : included.directories) {
             last = std::max(last, last_change_of(directory));
             std::error_code failed;

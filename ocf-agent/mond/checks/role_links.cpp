@@ -47,8 +47,9 @@ void let_start_again(const ocf::Call& call, const std::string& resource)
 {
     constexpr std::chrono::seconds budget{8};
     log::notice(cat("this host's network can carry the address of ", resource, " again"));
-    log::failure(cluster::PacemakerTools().clean_up_resource(
-        {.resource = resource, .node = call.environment.node}, call.deadline.within(budget)));
+    log::failure(
+        cluster::PacemakerTools().clean_up_resource(
+            {.resource = resource, .node = call.environment.node}, call.deadline.within(budget)));
 }
 
 } // namespace

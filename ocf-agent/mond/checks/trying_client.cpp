@@ -33,7 +33,7 @@ on_other_hosts(std::vector<std::string> addresses, const std::vector<net::Interf
 {
     std::erase_if(addresses, [&](const std::string& address) {
         const auto parsed = net::parse_ip_address(address);
-        return !parsed || std::ranges::count(own, *parsed, &net::InterfaceAddress::address) > 0;
+        return !parsed || std::ranges::contains(own, *parsed, &net::InterfaceAddress::address);
     });
     return addresses;
 }
@@ -153,12 +153,13 @@ void ClientTries::try_application(const std::string& address, const std::string&
     }
     const auto client = mysql::read_client_account(client_file, settings_.resource);
     if (!client || client->account.user.empty()) {
-        doubts_.push_back(model::unchecked(
-            "whether the application can write",
-            client
-                ? Error{Errc::malformed_input, cat(client_file, " has no user in its group [client]")}
-                : client.error(),
-            "correct that file"));
+        doubts_.push_back(
+            model::unchecked(
+                "whether the application can write",
+                client
+                    ? Error{Errc::malformed_input, cat(client_file, " has no user in its group [client]")}
+                    : client.error(),
+                "correct that file"));
         return;
     }
     const auto try_with_file = [&](const std::string& where, const db::TryWork& work) {

@@ -140,10 +140,10 @@ bool WriterProbe::is_writer_shut_out(const ocf::Call& call) const
         model::attribute_name("doubts", settings_.resource),
         writer_,
         call.deadline.within(attribute_budget));
-    return std::ranges::count(
-               model::parse_doubts(doubts.value_or("")),
-               model::Trouble::unreachable,
-               &model::Doubt::trouble) > 0;
+    return std::ranges::contains(
+        model::parse_doubts(doubts.value_or("")),
+        model::Trouble::unreachable,
+        &model::Doubt::trouble);
 }
 
 /// For the displays, which ask the servers themselves.

@@ -79,10 +79,10 @@ void run_monitor_checks(
     using namespace std::chrono_literals;
     constexpr auto any = model::CheckRole::any;
     const auto& resource = settings.resource;
-    const bool has_told_of_filter = std::ranges::count(
-                                        read_agent_state(resource).doubts_of("variables"),
-                                        model::Trouble::gap,
-                                        &model::Doubt::trouble) > 0;
+    const bool has_told_of_filter = std::ranges::contains(
+        read_agent_state(resource).doubts_of("variables"),
+        model::Trouble::gap,
+        &model::Doubt::trouble);
     run_if_due(
         call,
         {{"variables", "the server's settings", any, 30s, 30s},

@@ -92,7 +92,7 @@ std::vector<std::string> other_hosts(const ocf::Call& call, const Settings& sett
     auto hosts = settings.masters;
     for (const auto& [host, state] :
          states ? *states : std::map<std::string, std::string, std::less<>>()) {
-        if (std::ranges::find(hosts, host) == hosts.end()) {
+        if (!std::ranges::contains(hosts, host)) {
             hosts.push_back(host);
         }
     }

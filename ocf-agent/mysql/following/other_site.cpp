@@ -127,8 +127,9 @@ void watch_in_background(const ocf::Call& call, const Settings& settings, bool i
                                 : !found ? &found.error()
                                          : nullptr;
             error != nullptr && error->code == Errc::access_denied) {
-            doubts.push_back(model::unchecked(
-                "whether the other site has taken over", *error, "see mmm_site grants"));
+            doubts.push_back(
+                model::unchecked(
+                    "whether the other site has taken over", *error, "see mmm_site grants"));
         } else if (error != nullptr) {
             log::info(cat("could not check the other site: ", error->message));
         }
@@ -217,10 +218,11 @@ void tell_lag(const ocf::Call& call, const model::ServerFacts& facts)
     const auto& resource = call.environment.resource;
     if (model::is_outside(read_agent_state(resource).role.writer)) {
         const bool is_known = facts.link && facts.link->running() && facts.link->lag_seconds;
-        log::failure(cluster::PacemakerTools().set_private_attribute(
-            model::attribute_name("lag", resource),
-            is_known ? std::to_string(*facts.link->lag_seconds) : "unknown",
-            call.deadline.within(hearsay_budget)));
+        log::failure(
+            cluster::PacemakerTools().set_private_attribute(
+                model::attribute_name("lag", resource),
+                is_known ? std::to_string(*facts.link->lag_seconds) : "unknown",
+                call.deadline.within(hearsay_budget)));
     }
 }
 

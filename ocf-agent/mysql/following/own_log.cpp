@@ -280,7 +280,7 @@ bool warn_of_ring_writes(
     }
     std::vector<std::string> tables;
     for (const auto& write : writes.value_or({})) {
-        tables.insert(tables.end(), write.changed.begin(), write.changed.end());
+        tables.append_range(write.changed);
     }
     // The log of a clone lacks them for a good reason.
     if (!writes && was_following) {

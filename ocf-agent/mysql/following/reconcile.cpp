@@ -48,7 +48,7 @@ bool is_chore_due(std::int64_t tried_at_ms)
     return tried_at_ms == 0 || uptime_ms() - tried_at_ms >= chore_interval_ms;
 }
 
-void note_try(const std::string& resource, std::int64_t AgentState::*tried_at_ms)
+void note_try(const std::string& resource, std::int64_t AgentState::* tried_at_ms)
 {
     update_agent_state(resource, [&](AgentState& state) { state.*tried_at_ms = uptime_ms(); });
 }

@@ -41,10 +41,9 @@ bool lacks_a_writer(const ocf::Call& call)
 {
     const auto& lists = call.environment.lists;
     const auto ends = [&](const std::string& host) {
-        return std::ranges::find(lists.stop, host) != lists.stop.end();
+        return std::ranges::contains(lists.stop, host);
     };
-    const bool comes =
-        std::ranges::find(lists.promote, call.environment.node) != lists.promote.end();
+    const bool comes = std::ranges::contains(lists.promote, call.environment.node);
     return call.environment.promotable && !comes && std::ranges::all_of(lists.promoted, ends);
 }
 
@@ -207,10 +206,11 @@ void apply_what_was_received(
         return;
     }
     if (auto applied = apply_kept_relay_log(call, settings, server, next_writer); !applied) {
-        log::warning(std::move(applied)
-                         .error()
-                         .during("could not apply the transactions received before the restart")
-                         .message);
+        log::warning(
+            std::move(applied)
+                .error()
+                .during("could not apply the transactions received before the restart")
+                .message);
     }
 }
 

@@ -107,11 +107,12 @@ Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables fou
     const auto crash =
         found.merged_with(model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{}));
     log::warning(cat(environment.node, ": ", model::describe_crash(crash)));
-    RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
-        model::attribute_name("crashed", environment.resource),
-        crash.to_text(),
-        environment.node,
-        call.deadline.within(tool_budget)));
+    RETURN_IF_ERROR(
+        cluster::PacemakerTools().set_permanent_attribute(
+            model::attribute_name("crashed", environment.resource),
+            crash.to_text(),
+            environment.node,
+            call.deadline.within(tool_budget)));
     // The configuration's file changes a moment later, and the host must not be ONLINE meanwhile.
     return change_agent_state(environment.resource, [&](AgentState& state) {
         state.difference = {{}, state.difference.differs, model::describe_crash(crash)};
@@ -177,11 +178,12 @@ Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>
         .has_reused_gtids = true};
     for (const auto& host : hosts) {
         log::warning(cat(host, ": ", model::describe_difference(finding), "; mmm_clone ", host));
-        RETURN_IF_ERROR(cluster::PacemakerTools().set_permanent_attribute(
-            model::attribute_name("compared", call.environment.resource),
-            finding.to_text(),
-            host,
-            call.deadline.within(tool_budget)));
+        RETURN_IF_ERROR(
+            cluster::PacemakerTools().set_permanent_attribute(
+                model::attribute_name("compared", call.environment.resource),
+                finding.to_text(),
+                host,
+                call.deadline.within(tool_budget)));
     }
     return {};
 }

@@ -43,10 +43,11 @@ void start_rebuilder(const std::string& node, const Settings& settings, const mo
     if (!started) {
         const model::RebuildReport report{
             defect.cause, started.error().message, "install the package mmm-ha-tools on that host"};
-        log::failure(cluster::PacemakerTools().set_node_attribute(
-            model::attribute_name("rebuild", settings.resource),
-            report.to_text(),
-            Deadline::after(report_budget)));
+        log::failure(
+            cluster::PacemakerTools().set_node_attribute(
+                model::attribute_name("rebuild", settings.resource),
+                report.to_text(),
+                Deadline::after(report_budget)));
     }
 }
 
@@ -91,8 +92,9 @@ void report_defect(
     const bool lasts =
         noted && noted->has_ended_server && uptime_ms() - noted->seen_at_ms < damage_lasts_ms;
     if (!lasts && remove_defect(resource) && !has_rebuilder()) {
-        log::failure(cluster::PacemakerTools().delete_node_attribute(
-            model::attribute_name("rebuild", resource), call.deadline.within(report_budget)));
+        log::failure(
+            cluster::PacemakerTools().delete_node_attribute(
+                model::attribute_name("rebuild", resource), call.deadline.within(report_budget)));
     }
 }
 

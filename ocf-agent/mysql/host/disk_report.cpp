@@ -61,9 +61,9 @@ std::vector<model::DiskSpace> DiskReport::measure() const
     std::vector<model::DiskSpace> disks;
     std::map<dev_t, std::size_t> places;
     const auto disk_of = [&](const std::string& directory) -> model::DiskSpace* {
-        struct stat file {};
+        struct stat file{};
 
-        struct statvfs space {};
+        struct statvfs space{};
 
         if (::stat(directory.c_str(), &file) != 0 || ::statvfs(directory.c_str(), &space) != 0 ||
             space.f_blocks == 0) {
@@ -115,7 +115,7 @@ void DiskReport::renew(const ocf::Call& call)
 
 bool DiskReport::has_full_disk() const
 {
-    return std::ranges::count(measured_, model::DiskRoom::full, &model::DiskSpace::room) > 0;
+    return std::ranges::contains(measured_, model::DiskRoom::full, &model::DiskSpace::room);
 }
 
 } // namespace mmm::mysql

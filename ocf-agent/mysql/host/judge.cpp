@@ -401,7 +401,7 @@ model::AdminOrder current_order(const ocf::Call& call)
 
 std::string configuration_stamp()
 {
-    struct stat status {};
+    struct stat status{};
 
     if (::stat(configuration_file, &status) != 0) {
         return {};

@@ -32,7 +32,7 @@ struct FileTimes {
 
 FileTimes times_of(const std::filesystem::path& file)
 {
-    struct statx seen {};
+    struct statx seen{};
 
     if (::statx(AT_FDCWD, file.c_str(), 0, STATX_BTIME | STATX_CTIME, &seen) != 0) {
         return {};
@@ -54,7 +54,7 @@ std::set<std::string> unlogged_changes(
     });
     const auto is_logged = [&](const std::string& table, std::int64_t at) {
         return std::ranges::any_of(logged, [&](const model::LoggedStatement& statement) {
-            return statement.ended_at >= at && statement.text.find(table) != std::string::npos;
+            return statement.ended_at >= at && statement.text.contains(table);
         });
     };
     std::set<std::string> names;
@@ -100,7 +100,7 @@ find_tables_of_last_ddl(const std::string& datadir, const std::string& log_file)
             !contains({"mysql", "sys", "performance_schema"}, schema->path().filename().string());
         if (is_schema && changed + longest_logging_s >= log_end) {
             const auto tables = unlogged_changes(schema->path(), changed, log_file);
-            altered.insert(altered.end(), tables.begin(), tables.end());
+            altered.append_range(tables);
         }
     }
     return model::first_tables(std::move(altered), most_altered_tables);

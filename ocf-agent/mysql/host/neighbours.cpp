@@ -62,7 +62,7 @@ Result<bool> ask_whether_absent(const ocf::Call& call, const std::string& writer
     const auto deadline = call.deadline.within(tool_budget);
     const auto nodes = tools.read_nodes(deadline);
     RETURN_IF_ERROR(nodes);
-    if (std::ranges::count(*nodes, cluster::ListedNode{writer, true}) == 0) {
+    if (!std::ranges::contains(*nodes, cluster::ListedNode{writer, true})) {
         return tools.has_quorum(deadline); // else this host is the one that is lost
     }
     // Corosync lists a lost node until its token and consensus time-outs are over.

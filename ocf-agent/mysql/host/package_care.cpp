@@ -34,7 +34,7 @@ void reopen_socket_directory(const Settings& settings)
 {
     constexpr const char* directory = "/run/mysqld";
 
-    struct stat status {};
+    struct stat status{};
 
     // Only root can put something else in its place.
     if ((settings.socket.starts_with(cat(directory, "/")) ||
@@ -51,7 +51,7 @@ void reopen_rotated_logs(const Settings& settings)
     const auto pid = find_server(settings);
     const auto errors = cat("/proc/", pid.value_or(0), "/fd/2");
 
-    struct stat status {};
+    struct stat status{};
 
     if (!pid || ::stat(errors.c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
         status.st_nlink != 0) {

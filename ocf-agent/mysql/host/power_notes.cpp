@@ -117,8 +117,9 @@ Result<> add_part_in_term(
         start.syncs_commits = start.syncs_commits && !term->has_unsynced_commits;
         start.has_same_data = start.has_same_data || was_restored_on_purpose(notes, *term) ||
                               (!notes.data && is_data_of_term(settings, start, *term));
-    } else if (const auto* known = term->find_replica(node);
-               known != nullptr && (known->may_acknowledge || known->left_at != 0)) {
+    } else if (
+        const auto* known = term->find_replica(node);
+        known != nullptr && (known->may_acknowledge || known->left_at != 0)) {
         start.part = Part::replica;
     }
     const auto had =
@@ -261,10 +262,11 @@ Result<> check_started_server(const ocf::Call& call, const Settings& settings, d
         start.data = log ? with_end_of_log(*start.data, *log) : start.data;
     }
     // A server that cannot be queried is judged by its files. A writable one is the writer already.
-    const auto data = start.data.value_or(model::OwnData{
-        call.environment.node,
-        identity_of_files(settings.datadir),
-        before->data ? before->data->executed : model::Transactions()});
+    const auto data = start.data.value_or(
+        model::OwnData{
+            call.environment.node,
+            identity_of_files(settings.datadir),
+            before->data ? before->data->executed : model::Transactions()});
     const bool is_whole_copy = before->data && before->data->files != data.files && facts && log &&
                                has_log_to_shutdown(*before->data, *log, facts->identity.server_id);
     start.has_same_data = (facts && !facts->read_only) ||

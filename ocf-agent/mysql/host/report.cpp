@@ -260,7 +260,7 @@ void want_doubts(
 {
     const auto before = state.doubts_of(name);
     for (const auto& doubt : doubts) {
-        if (std::ranges::find(before, doubt) == before.end()) {
+        if (!std::ranges::contains(before, doubt)) {
             const bool is_information = doubt.trouble == model::Trouble::remark ||
                                         doubt.trouble == model::Trouble::applier_blocked;
             (is_information ? log::info : log::warning)(doubt.text());

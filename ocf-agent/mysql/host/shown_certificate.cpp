@@ -31,10 +31,12 @@ void tell_of_certificate(const Settings& settings, Deadline deadline)
         log::info(shown.error().message);
         return;
     }
-    log::failure(cluster::PacemakerTools().set_private_attribute(
-        model::attribute_name("certificate", settings.resource),
-        std::string(shown->text(0, "file") == db::certificate_path ? "cluster" : other_certificate),
-        deadline));
+    log::failure(
+        cluster::PacemakerTools().set_private_attribute(
+            model::attribute_name("certificate", settings.resource),
+            std::string(
+                shown->text(0, "file") == db::certificate_path ? "cluster" : other_certificate),
+            deadline));
 }
 
 void hear_of_certificates(const Settings& settings, Deadline deadline)

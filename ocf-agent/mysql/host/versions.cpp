@@ -63,7 +63,7 @@ Result<std::string> promotable_last_writer(const ocf::Call& call, const Settings
         RETURN_IF_ERROR(nodes);
         return (!standby ? standby.error() : score.error());
     }
-    const bool is_promotable = std::ranges::count(*nodes, cluster::ListedNode{writer, true}) > 0 &&
+    const bool is_promotable = std::ranges::contains(*nodes, cluster::ListedNode{writer, true}) &&
                                !parse_boolean(*standby).value_or(false) && !score->starts_with('-');
     return is_promotable ? writer : "";
 }
@@ -74,11 +74,12 @@ void tell_starting_version(const ocf::Call& call, const Settings& settings)
 {
     const auto version = has_rivals(call, settings) ? installed_version(settings) : std::string();
     if (!version.empty()) {
-        log::failure(cluster::PacemakerTools().set_private_attribute(
-            model::attribute_name("starting", call.environment.resource),
-            version,
-            call.deadline.within(hearsay_budget),
-            call.environment.node));
+        log::failure(
+            cluster::PacemakerTools().set_private_attribute(
+                model::attribute_name("starting", call.environment.resource),
+                version,
+                call.deadline.within(hearsay_budget),
+                call.environment.node));
     }
 }
 
@@ -87,11 +88,12 @@ void forget_starting_version(const ocf::Call& call, const Settings& settings)
     if (has_rivals(call, settings)) {
         // A word that is no version, so that the attribute stays private. The time is its own: a
         // start may have used up all of the action's.
-        log::failure(cluster::PacemakerTools().set_private_attribute(
-            model::attribute_name("starting", call.environment.resource),
-            "no",
-            Deadline::after(hearsay_budget),
-            call.environment.node));
+        log::failure(
+            cluster::PacemakerTools().set_private_attribute(
+                model::attribute_name("starting", call.environment.resource),
+                "no",
+                Deadline::after(hearsay_budget),
+                call.environment.node));
     }
 }
 

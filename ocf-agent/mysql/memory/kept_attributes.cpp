@@ -108,10 +108,11 @@ Result<> keep_attributes(const ocf::Call& call)
     // "mmm_control compare" waits for this.
     if (const auto result = present->find(model::attribute_name("compared", resource));
         result != present->end()) {
-        RETURN_IF_ERROR(cluster::PacemakerTools().set_private_attribute(
-            model::attribute_name("compared-copy", resource),
-            result->second,
-            call.deadline.within(tool_budget)));
+        RETURN_IF_ERROR(
+            cluster::PacemakerTools().set_private_attribute(
+                model::attribute_name("compared-copy", resource),
+                result->second,
+                call.deadline.within(tool_budget)));
     }
     return !kept->empty() && present->empty() ? write_own_attribute(call, name, "") : Result<>();
 }

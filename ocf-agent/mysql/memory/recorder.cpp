@@ -368,8 +368,9 @@ void tell_own_history(const std::string& resource, const std::string& host)
     for (const auto& entry : config::HistoryFile(resource).read().value_or({})) {
         if (is_finding_of(entry, host)) {
             lines.push_back(print_entry(entry));
-        } else if (const auto* event = std::get_if<model::EventEntry>(&entry);
-                   event != nullptr && event->host == host) {
+        } else if (
+            const auto* event = std::get_if<model::EventEntry>(&entry);
+            event != nullptr && event->host == host) {
             events.push_back(print_entry(entry));
         }
     }
@@ -406,7 +407,7 @@ void collect_losses(const std::string& resource)
     for (const auto& line : ClusterMemory(resource).read_losses(deadline)) {
         const auto entry = model::parse_entry(line);
         const auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
-        if (entry && std::ranges::count(known, *entry) == 0 &&
+        if (entry && !std::ranges::contains(known, *entry) &&
             (move == nullptr || has_move(known, *move))) {
             log::failure(history.append(*entry, deadline));
         }

@@ -41,7 +41,7 @@ bool takes_part_in_cluster(const ocf::Call& call, const std::string& host)
     const auto deadline = call.deadline.within(tool_budget);
     const auto nodes = tools.read_nodes(deadline).value_or({});
     return host == call.environment.node ||
-           (std::ranges::count(nodes, cluster::ListedNode{host, true}) != 0 &&
+           (std::ranges::contains(nodes, cluster::ListedNode{host, true}) &&
             tools.has_joined(host, deadline).value_or(false));
 }
 

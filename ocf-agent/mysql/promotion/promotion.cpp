@@ -44,7 +44,7 @@ model::ClusterTransition transition_of(const ocf::Call& call)
 bool may_last_writer_return(const ocf::Call& call, const model::WriterRecord& term)
 {
     const auto nodes = cluster::PacemakerTools().read_nodes(call.deadline.within(tool_budget));
-    if (nodes && std::ranges::count(*nodes, cluster::ListedNode{term.writer, true}) == 0) {
+    if (nodes && !std::ranges::contains(*nodes, cluster::ListedNode{term.writer, true})) {
         return false;
     }
     bool has_time = false;

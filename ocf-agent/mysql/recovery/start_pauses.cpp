@@ -97,8 +97,9 @@ void sit_out_pause(const ocf::Call& call, const Settings& settings, std::chrono:
                (shortest.passed() && may_clients_wait(settings));
     });
     // Pacemaker 2.1.5 would not look again by itself before cluster-recheck-interval has passed.
-    log::failure(cluster::PacemakerTools().delete_node_attribute(
-        pause_attribute(settings), Deadline::after(tool_budget), call.environment.node));
+    log::failure(
+        cluster::PacemakerTools().delete_node_attribute(
+            pause_attribute(settings), Deadline::after(tool_budget), call.environment.node));
 }
 
 model::FailedStarts count_failed_start(const std::string& path)

@@ -30,7 +30,7 @@ bool is_address(const std::string& text)
 
 Result<> check_binary(const Settings& settings)
 {
-    struct stat status {};
+    struct stat status{};
 
     if (::stat(settings.binary.c_str(), &status) != 0) {
         auto error = ocf::bad_on_this_host(
@@ -71,7 +71,7 @@ Result<> check_datadir(const Settings& settings)
             "type mmm_restore on this host, which finishes the replacement");
     }
 
-    struct stat status {};
+    struct stat status{};
 
     if (::stat(settings.datadir.c_str(), &status) != 0) {
         return ocf::bad_on_this_host(
@@ -129,7 +129,7 @@ Result<> check_masters(const ocf::Call& call, const Settings& settings)
 {
     const auto& nodes = call.environment.lists.all;
     for (const auto& master : settings.masters) {
-        const bool listed = std::ranges::find(nodes, master) != nodes.end();
+        const bool listed = std::ranges::contains(nodes, master);
         if (!nodes.empty() && !listed) {
             return ocf::bad_parameter(
                 "masters",

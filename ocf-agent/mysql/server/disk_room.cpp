@@ -12,7 +12,7 @@ namespace mmm::mysql {
 
 bool has_room(const std::string& directory)
 {
-    struct statvfs disk {};
+    struct statvfs disk{};
 
     return ::statvfs(directory.c_str(), &disk) != 0 ||
            std::uint64_t{disk.f_bavail} * disk.f_frsize >= model::least_disk_space;

@@ -43,7 +43,7 @@ std::string output_file(const Settings& settings)
 /// Whoever else may write there could put a link in the file's place.
 Result<> make_output_folder()
 {
-    struct stat folder {};
+    struct stat folder{};
 
     if ((::mkdir(output_folder, 0755) != 0 && errno != EEXIST) ||
         ::stat(output_folder, &folder) != 0) {
@@ -76,7 +76,7 @@ std::string read_behind(const LogEnd& end, const Settings& settings)
     const Fd file(::open(end.file.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
     const auto* account = ::getpwnam(settings.user.c_str());
 
-    struct stat status {};
+    struct stat status{};
 
     if (!file.valid() || account == nullptr || ::fstat(file.get(), &status) != 0 ||
         !S_ISREG(status.st_mode) || status.st_uid != account->pw_uid) {
@@ -93,7 +93,7 @@ std::string read_behind(const LogEnd& end, const Settings& settings)
 
 LogEnd end_of_log(const std::string& file)
 {
-    struct stat status {};
+    struct stat status{};
 
     const bool exists = ::lstat(file.c_str(), &status) == 0;
     return {file, exists ? static_cast<std::uint64_t>(status.st_size) : 0};

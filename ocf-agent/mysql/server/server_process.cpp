@@ -91,7 +91,7 @@ std::string user_to_start_as(const Settings& settings)
         return {};
     }
     // MySQL locks its memory only when it starts as root.
-    return as_root->standard_output.find("--memlock") == std::string::npos ? settings.user : "";
+    return !as_root->standard_output.contains("--memlock") ? settings.user : "";
 }
 
 std::string real_path(const std::string& path)
@@ -118,13 +118,13 @@ std::string_view file_name(std::string_view path)
 /// given.
 bool has_account_of_server(pid_t pid, const Settings& settings)
 {
-    struct stat process {};
+    struct stat process{};
 
     if (::stat(cat("/proc/", pid).c_str(), &process) != 0) {
         return false;
     }
 
-    struct stat data {};
+    struct stat data{};
 
     if (process.st_uid == 0 || ::stat(settings.datadir.c_str(), &data) != 0 ||
         process.st_uid == data.st_uid ||
@@ -251,12 +251,12 @@ std::vector<std::string> server_arguments(const Settings& settings, Recovery rec
         arguments.push_back(cat("--log-error=", settings.log));
     }
     const auto& more = settings.additional_parameters;
-    arguments.insert(arguments.end(), more.begin(), more.end());
+    arguments.append_range(more);
     const auto first = first_statements_arguments(settings);
-    arguments.insert(arguments.end(), first.begin(), first.end());
+    arguments.append_range(first);
     // Last, so that nothing above overrides them.
     const auto role = role_arguments(recovery);
-    arguments.insert(arguments.end(), role.begin(), role.end());
+    arguments.append_range(role);
     return arguments;
 }
 
@@ -393,7 +393,7 @@ bool has_network_connection(pid_t pid)
         std::array<char, 32> protocol{};
         const auto length = ::getxattr(
             file->path().c_str(), "system.sockprotoname", protocol.data(), protocol.size() - 1);
-        if (length < 0 || std::string_view(protocol.data()).find("TCP") != std::string_view::npos) {
+        if (length < 0 || std::string_view(protocol.data()).contains("TCP")) {
             return true;
         }
     }

@@ -56,7 +56,7 @@ processor_times(pid_t process, const std::vector<std::string>& threads)
 bool is_stopped_or_dying(pid_t process)
 {
     const auto status = read_whole_file(cat("/proc/", process, "/status"));
-    const auto has = [&](std::string_view line) { return status.find(line) != std::string::npos; };
+    const auto has = [&](std::string_view line) { return status.contains(line); };
     return status.empty() || has("\nState:\tT") || has("\nState:\tt") || has("\nState:\tZ") ||
            has("\nCoreDumping:\t1") || shows_pending_kill(status);
 }
@@ -111,7 +111,7 @@ ThreadMeter::ThreadMeter(pid_t server)
 {
     for (const auto& thread : threads_of_process(server)) {
         const auto status = read_whole_file(thread / "status");
-        if (status.find("\nState:\tR") != std::string::npos) {
+        if (status.contains("\nState:\tR")) {
             const auto times = read_whole_file(thread / "schedstat");
             running_.emplace(
                 cat(thread.string(), " ", process_figure(status, "voluntary_ctxt_switches")),

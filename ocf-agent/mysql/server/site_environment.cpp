@@ -24,7 +24,7 @@ constexpr std::string_view option_of_agent = "--loose-init-rpl-role=";
 bool is_of_site(const std::string& variable)
 {
     const auto is_meant = [&](std::string_view name) { return variable.starts_with(name); };
-    return variable.find('\n') == std::string::npos &&
+    return !variable.contains('\n') &&
            std::ranges::any_of(split("TZ= LD_PRELOAD= MALLOC_ TCMALLOC_ TMPDIR="), is_meant);
 }
 
@@ -34,7 +34,7 @@ void keep_site_environment(const Settings& settings, pid_t server)
 {
     const auto path = model::stored_path("mysql-R.environment", settings.resource);
     const auto arguments = read_whole_file(cat("/proc/", server, "/cmdline"));
-    if (version_of(path) || arguments.find(option_of_agent) != std::string::npos) {
+    if (version_of(path) || arguments.contains(option_of_agent)) {
         return;
     }
     std::string lines;

@@ -108,8 +108,8 @@ Result<GatedClients> look_at_gated_clients(const net::ClientGate& gate, db::Serv
             seen.look.sessions.push_back(std::move(session));
         } else if (
             (session.running && !session.shares_user) ||
-            std::ranges::count(*transactions, session.id, &model::UnfinishedTransaction::session) >
-                0) {
+            std::ranges::contains(
+                *transactions, session.id, &model::UnfinishedTransaction::session)) {
             seen.has_other_writers = true;
         }
     }

@@ -170,8 +170,9 @@ public:
         if (has_opened_) {
             // A stop of the applier would wait for its commit, and that commit for replicas, which
             // follow only after this promotion.
-            log::warning("replication was started during the promotion: stopping the replication "
-                         "I/O thread");
+            log::warning(
+                "replication was started during the promotion: stopping the replication "
+                "I/O thread");
             return stop_replica(server_, Threads::receiver);
         }
         return stop_replica(server_, Threads::both) ? server_.forget_source()
@@ -251,9 +252,10 @@ public:
     Result<> operator()(const model::LeaveOutNumbers& step) const
     {
         const auto& resource = call_.environment.resource;
-        const auto left_out = server_.leave_out_numbers(std::max(
-            read_host_notes(resource).value_or({}).least_end_of_gap(),
-            model::end_of_gap(step.highest_billion)));
+        const auto left_out = server_.leave_out_numbers(
+            std::max(
+                read_host_notes(resource).value_or({}).least_end_of_gap(),
+                model::end_of_gap(step.highest_billion)));
         if (left_out) {
             log::failure(change_notes(
                 resource, [&](model::HostNotes& notes) { notes.last_gap = *left_out; }));

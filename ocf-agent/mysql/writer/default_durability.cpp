@@ -77,8 +77,9 @@ find_obstacle(const ocf::Call& call, const Settings& settings, const model::Host
     }
     auto obstacle = model::obstacle_to_lossless(*change);
     if (!obstacle) {
-        log::notice("a replica has caught up: from now on each commit waits for a replica "
-                    "(durability=lossless is the default)");
+        log::notice(
+            "a replica has caught up: from now on each commit waits for a replica "
+            "(durability=lossless is the default)");
     }
     return obstacle;
 }

@@ -320,8 +320,9 @@ Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settin
     const auto told = wanted.find(model::attribute_name("alone", resource));
     if (!(*term)->is_alone() || told == wanted.end() || told->second.empty()) {
         RETURN_IF_ERROR(record_alone(call, settings));
-        log::warning("a commit was killed while it waited for a replica, and MariaDB has confirmed "
-                     "it: no other host is promoted until a replica has that commit");
+        log::warning(
+            "a commit was killed while it waited for a replica, and MariaDB has confirmed "
+            "it: no other host is promoted until a replica has that commit");
         update_agent_state(resource, [&](AgentState& state) {
             want_if_any(model::attribute_name("alone", resource), cat(wall_clock()), state);
         });

@@ -121,8 +121,9 @@ Result<> restore_term(
 Result<> renew_old_records(const ocf::Call& call, const Settings& settings)
 {
     const auto deadline = call.deadline.within(tool_budget);
-    log::warning("somebody has pushed a saved configuration, removed the property mmm-epoch or "
-                 "changed admin_epoch: renewing the cluster's records of the writer");
+    log::warning(
+        "somebody has pushed a saved configuration, removed the property mmm-epoch or "
+        "changed admin_epoch: renewing the cluster's records of the writer");
     const auto nodes = cluster::PacemakerTools().read_nodes(deadline);
     RETURN_IF_ERROR(nodes);
     update_agent_state(

@@ -91,7 +91,7 @@ Result<> add_other_hosts(
     }
     std::erase_if(watch.server_ids, [&](const auto& known) {
         return !contains(survey.other_hosts, known.first) &&
-               std::ranges::count(survey.members, known.first, &model::HostFacts::name) == 0;
+               !std::ranges::contains(survey.members, known.first, &model::HostFacts::name);
     });
     for (const auto& [host, id] : watch.server_ids) {
         survey.host_ids.push_back(parse_number<std::uint32_t>(id).value_or(0));
@@ -131,7 +131,7 @@ Result<> add_departed_hosts(
 {
     for (const auto& [host, text] : watch.server_ids) {
         const auto id = parse_number<std::uint32_t>(text).value_or(0);
-        const auto is_away = std::ranges::count(survey.replica_ids, id) > 0
+        const auto is_away = std::ranges::contains(survey.replica_ids, id)
                                  ? is_on_record_as_away(call, settings, survey, host)
                                  : false;
         RETURN_IF_ERROR(is_away);
@@ -263,8 +263,9 @@ Result<std::optional<std::vector<model::Doubt>>> judge_and_record(
         },
         call.deadline.within(tool_budget)));
     if (watch.is_alone && !term.is_alone()) {
-        log::notice("a replica has received all transactions that were committed without "
-                    "semi-sync: there are two copies again");
+        log::notice(
+            "a replica has received all transactions that were committed without "
+            "semi-sync: there are two copies again");
     }
     watch.is_alone = term.is_alone();
     auto doubts = doubts_of_writer(confirmed, term);
@@ -281,7 +282,7 @@ doubts_after_failure(const std::string& resource, const WriterWatch& watch, cons
     const model::Doubt unchecked{
         model::Trouble::unchecked, "not checked: who acknowledges its commits", "see its log"};
     auto doubts = read_agent_state(resource).doubts_of("survey");
-    const bool is_new = watch.has_failed && std::ranges::count(doubts, unchecked) == 0;
+    const bool is_new = watch.has_failed && !std::ranges::contains(doubts, unchecked);
     log::write(
         is_new ? log::Level::warning : log::Level::info,
         cat("could not check the replicas: ", error.message));

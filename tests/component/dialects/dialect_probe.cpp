@@ -257,11 +257,12 @@ const std::map<std::string, Command, std::less<>>& commands()
          [](auto&, const auto& w) {
              auto endpoint = endpoint_of(word(w, 1));
              endpoint.tls = db::Tls::if_demanded;
-             return told(db::acknowledge_up_to(
-                 endpoint,
-                 {word(w, 2), word(w, 3)},
-                 {word(w, 4), number(word(w, 5))},
-                 Deadline::after(patience)));
+             return told(
+                 db::acknowledge_up_to(
+                     endpoint,
+                     {word(w, 2), word(w, 3)},
+                     {word(w, 4), number(word(w, 5))},
+                     Deadline::after(patience)));
          }},
         {"stop_acknowledgement",
          [](auto& s, const auto&) { return told(s.stop_acknowledgement()); }},

@@ -56,7 +56,7 @@ TEST_F(ALocalSocket, IsForItsOwnerOnly)
     const auto listener = listen_at(path());
     ASSERT_TRUE(listener);
 
-    struct stat status {};
+    struct stat status{};
 
     ASSERT_EQ(::stat(path().c_str(), &status), 0);
     EXPECT_EQ(status.st_mode & 0777U, 0600U);

@@ -86,7 +86,7 @@ TEST_F(AStateFile, IsReadableByItsOwnerOnlyAndLeavesNothingBeside)
 {
     ASSERT_TRUE(write_state_file(path(), {{"a", "b"}}));
 
-    struct stat found {};
+    struct stat found{};
 
     ASSERT_EQ(::stat(path().c_str(), &found), 0);
     EXPECT_EQ(found.st_mode & 0777U, 0600U);

@@ -106,8 +106,9 @@ TEST(AResource, HasTheAgentOfItsTemplate)
 {
     EXPECT_EQ(
         resource(
-            described(cib(R"(<template id="t" class="ocf" provider="mmm" type="vip"/>)"
-                          R"(<primitive id="a" template="t"/>)")),
+            described(
+                cib(R"(<template id="t" class="ocf" provider="mmm" type="vip"/>)"
+                    R"(<primitive id="a" template="t"/>)")),
             "a")
             .agent,
         "ocf:mmm:vip");

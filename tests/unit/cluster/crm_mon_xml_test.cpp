@@ -241,11 +241,11 @@ TEST(AStatus, LooksIntoGroupsAndClonedGroups)
 
 TEST(AStatus, NamesTheResultOfAFailureWithoutAReason)
 {
-    const auto failed =
-        with("<failures><failure op_key='a_b_start_0' node='n1' exitstatus='error' exitreason='' "
-             "status='Timed Out' task='start'/><failure id='r:0_monitor_1000' node='n1' "
-             "exitstatus='not running' status='complete' task='monitor'/><failure id='r:0_stop_0' "
-             "node='n1' exitstatus='error' status='Done' task='stop'/></failures>");
+    const auto failed = with(
+        "<failures><failure op_key='a_b_start_0' node='n1' exitstatus='error' exitreason='' "
+        "status='Timed Out' task='start'/><failure id='r:0_monitor_1000' node='n1' "
+        "exitstatus='not running' status='complete' task='monitor'/><failure id='r:0_stop_0' "
+        "node='n1' exitstatus='error' status='Done' task='stop'/></failures>");
 
     ASSERT_TRUE(failed);
     ASSERT_EQ(failed->failures.size(), 3U);
@@ -258,10 +258,10 @@ TEST(AStatus, NamesTheResultOfAFailureWithoutAReason)
 
 TEST(AStatus, TakesADegradedResultForNoFailure)
 {
-    const auto status =
-        with("<failures><failure op_key='a_monitor_2000' node='n1' task='monitor' exitcode='191'/>"
-             "<failure op_key='a_monitor_3000' node='n2' task='monitor' exitcode='190'/>"
-             "<failure op_key='a_monitor_3000' node='n3' task='monitor' exitcode='7'/></failures>");
+    const auto status = with(
+        "<failures><failure op_key='a_monitor_2000' node='n1' task='monitor' exitcode='191'/>"
+        "<failure op_key='a_monitor_3000' node='n2' task='monitor' exitcode='190'/>"
+        "<failure op_key='a_monitor_3000' node='n3' task='monitor' exitcode='7'/></failures>");
 
     ASSERT_TRUE(status);
     ASSERT_EQ(status->failures.size(), 1U);
@@ -270,10 +270,10 @@ TEST(AStatus, TakesADegradedResultForNoFailure)
 
 TEST(AStatus, TellsAReasonAsTheAgentGaveIt)
 {
-    const auto failed =
-        with("<failures><failure op_key='a_start_0' node='n1' task='start' "
-             "exitreason='parameter ip=&amp;quot;1 &amp;amp; 2&amp;quot; &amp;lt;here&amp;gt;'/>"
-             "</failures>");
+    const auto failed = with(
+        "<failures><failure op_key='a_start_0' node='n1' task='start' "
+        "exitreason='parameter ip=&amp;quot;1 &amp;amp; 2&amp;quot; &amp;lt;here&amp;gt;'/>"
+        "</failures>");
 
     ASSERT_TRUE(failed);
     EXPECT_EQ(failed->failures.at(0).reason, "parameter ip=\"1 & 2\" <here>");

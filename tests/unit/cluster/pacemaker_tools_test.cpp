@@ -120,8 +120,9 @@ TEST_F(PacemakerToolsTest, DampensAnAttributeWhenAsked)
 {
     install("attrd_updater", "");
 
-    EXPECT_TRUE(tools().set_node_attribute(
-        "mmm-checks-mysql", "", soon(), "M2", std::chrono::milliseconds(1500)));
+    EXPECT_TRUE(
+        tools().set_node_attribute(
+            "mmm-checks-mysql", "", soon(), "M2", std::chrono::milliseconds(1500)));
 
     EXPECT_THAT(
         calls(), ElementsAre("--name=mmm-checks-mysql --update-both= --delay=1500ms --node=M2"));
@@ -298,12 +299,13 @@ TEST_F(PacemakerToolsTest, MovesThePromotedRoleWithALifetime)
 {
     install("crm_resource", "");
 
-    EXPECT_TRUE(tools().move_resource(
-        {.resource = "mysql-clone",
-         .node = "M2",
-         .scope = Scope::promoted_only,
-         .lifetime = std::chrono::minutes(2)},
-        soon()));
+    EXPECT_TRUE(
+        tools().move_resource(
+            {.resource = "mysql-clone",
+             .node = "M2",
+             .scope = Scope::promoted_only,
+             .lifetime = std::chrono::minutes(2)},
+            soon()));
 
     EXPECT_THAT(
         calls(),

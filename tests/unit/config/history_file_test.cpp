@@ -46,7 +46,7 @@ protected:
 
     static mode_t mode(const std::string& path)
     {
-        struct stat status {};
+        struct stat status{};
 
         EXPECT_EQ(::stat(path.c_str(), &status), 0) << path;
         return status.st_mode & 07777U;

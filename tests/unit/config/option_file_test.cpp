@@ -29,8 +29,9 @@ OptionGroups parsed(std::string_view text)
 
 TEST(AnOptionFile, HasGroupsOfNamesAndValues)
 {
-    const auto groups = parsed("[mmm_agent]\npassword=one\nport = 3306\n[mmm_replication]\n"
-                               "password = two\n");
+    const auto groups = parsed(
+        "[mmm_agent]\npassword=one\nport = 3306\n[mmm_replication]\n"
+        "password = two\n");
 
     const OptionGroups expected{
         {"mmm_agent", {{"password", "one"}, {"port", "3306"}}},

@@ -82,9 +82,10 @@ TEST(AServersFacts, AreReadFromItsVariables)
     EXPECT_EQ(server.executed.to_text(), "0-1-15");
     EXPECT_EQ(
         server.executed,
-        model::Transactions(model::MariadbHistory{
-            *model::MariadbPosition::parse("0-1-15"),
-            *model::MariadbState::parse("0-1-15,0-2-12")}));
+        model::Transactions(
+            model::MariadbHistory{
+                *model::MariadbPosition::parse("0-1-15"),
+                *model::MariadbState::parse("0-1-15,0-2-12")}));
     EXPECT_FALSE(server.link);
 }
 

@@ -169,8 +169,9 @@ TEST(AReplica, IsToldAPlaceWhereThereAreNoGtids)
 
     EXPECT_TRUE(statement.starts_with("CHANGE MASTER TO MASTER_HOST='192.0.2.2', MASTER_PORT=3306"))
         << statement;
-    EXPECT_TRUE(statement.ends_with("MASTER_AUTO_POSITION=0, MASTER_LOG_FILE='binlog.000003', "
-                                    "MASTER_LOG_POS=120"))
+    EXPECT_TRUE(statement.ends_with(
+        "MASTER_AUTO_POSITION=0, MASTER_LOG_FILE='binlog.000003', "
+        "MASTER_LOG_POS=120"))
         << statement;
     EXPECT_NE(statement.find("MASTER_SSL=0"), std::string::npos);
     EXPECT_EQ(statement.find("PUBLIC_KEY"), std::string::npos);

@@ -24,8 +24,7 @@ inline NewCluster three_hosts()
 inline Wanted wanted_by(const std::string& text)
 {
     config::MmmFileContents contents;
-    config::parse_mmm_config(
-        text, "cluster.conf", [](auto, const auto&, auto, auto&) {}, contents);
+    config::parse_mmm_config(text, "cluster.conf", [](auto, const auto&, auto, auto&) {}, contents);
     LoadedFiles files{
         model::mmm_config_of(contents.assignments), contents.errors, contents.warnings, {}};
     for (const auto& fault : model::mmm_faults(files.config)) {

@@ -73,8 +73,9 @@ TEST(TheUnitsCommandLine, IsKeptUnlessItNamesOtherOptionFiles)
         return lines_of_command_line(model::list_options({}, split(words)), "/etc/my.cnf");
     };
     EXPECT_THAT(
-        kept("--defaults-file=/etc/my.cnf --user=mysql --sql-mode=ANSI --port=3307 --read-only "
-             "--memlock")
+        kept(
+            "--defaults-file=/etc/my.cnf --user=mysql --sql-mode=ANSI --port=3307 --read-only "
+            "--memlock")
             .value_or({}),
         ElementsAre(R"(sql_mode="ANSI")", R"(port="3307")", "memlock"));
     EXPECT_FALSE(kept("--defaults-file=/srv/my.cnf"));

@@ -188,11 +188,13 @@ TEST(TheNextStart, ChangesNothingThatIsOnlySpeltOtherwiseOrIsOurs)
          {"replica_compressed_protocol", "file"},
          {"rpl_semi_sync_source_enabled", "statement"},
          {"time_zone", "file"}}};
-    const auto files = model::by_name(model::list_options(
-        "heading\n--innodb-buffer-pool-size=1G --skip-local-infile --log-error --long_query_time=2 "
-        "--max_connections=100 --optimizer_switch=mrr=off --slave_compressed_protocol=1 "
-        "--log_bin_index=/var/log/my.logs/mysql-bin.log.index "
-        "--sql_mode=traditional --default-time-zone=+08:00 --tmpdir=/var/run/mysqld/ \n"));
+    const auto files = model::by_name(
+        model::list_options(
+            "heading\n--innodb-buffer-pool-size=1G --skip-local-infile --log-error "
+            "--long_query_time=2 "
+            "--max_connections=100 --optimizer_switch=mrr=off --slave_compressed_protocol=1 "
+            "--log_bin_index=/var/log/my.logs/mysql-bin.log.index "
+            "--sql_mode=traditional --default-time-zone=+08:00 --tmpdir=/var/run/mysqld/ \n"));
 
     EXPECT_THAT(changes_at_next_start(running, files, "[mysqld]\nbind_address = *\n"), IsEmpty());
     EXPECT_THAT(set_at_run_time(running), IsEmpty());

@@ -46,8 +46,9 @@ protected:
             {passwords_path({}), "[mmm_agent]\npassword=a\n[mmm_replication]\npassword=r\n"}};
         host.answers = {
             {"totem.",
-             std::string("runtime.config.totem.token (u32) = 750\nruntime.config.totem.consensus "
-                         "(u32) = 2750\n")}};
+             std::string(
+                 "runtime.config.totem.token (u32) = 750\nruntime.config.totem.consensus "
+                 "(u32) = 2750\n")}};
         const auto wanted = wanted_by(text);
         for (const auto& each : wanted.config.hosts) {
             add_node(each.name(), each.text("ip"));

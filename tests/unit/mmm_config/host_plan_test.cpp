@@ -197,8 +197,9 @@ TEST(AHostOfMmm, KeepsItsAccountsAndItsServerId)
     EXPECT_THAT(
         std::get<MakeAccounts>(steps.front()).change.statements,
         AllOf(
-            HasSubstr("\nCREATE USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r' "
-                      "PASSWORD EXPIRE NEVER;\n"),
+            HasSubstr(
+                "\nCREATE USER 'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r' "
+                "PASSWORD EXPIRE NEVER;\n"),
             HasSubstr("\nALTER USER 'mmm_agent'@'192.168.0.65' IDENTIFIED BY 'secret-a';\n"),
             Not(HasSubstr("DROP USER"))));
     EXPECT_THAT(std::get<WriteSettings>(steps[2]).text, HasSubstr("\nserver_id = 17\n"));

@@ -36,8 +36,9 @@ protected:
         host.folders = {"/etc/mysql/mariadb.conf.d"};
         host.answers = {
             {"address show",
-             std::string("1: lo inet 127.0.0.1/8 scope host lo\n"
-                         "2: eth0 inet 192.168.0.66/24 brd 192.168.0.255 scope global eth0\n")},
+             std::string(
+                 "1: lo inet 127.0.0.1/8 scope host lo\n"
+                 "2: eth0 inet 192.168.0.66/24 brd 192.168.0.255 scope global eth0\n")},
             {"AS '#answer'", answers_of_new_server()},
             {"VERSION()", std::string("1 10.11.6-MariaDB-0+deb12u1-log\n")},
             {"'';\nSHOW GLOBAL VARIABLES", std::string("have_ssl\tDISABLED\n")},
@@ -135,8 +136,9 @@ TEST_F(Preparing, TakesAChangeOfPasswordsBackThatFailsHalfWay)
     host.answers.insert(
         host.answers.begin(),
         {"FROM mysql.user",
-         std::string("'mmm_agent'@'localhost'\n'mmm_agent'@'192.168.0.65'\n'mmm_replication'@'192."
-                     "168.0.65'\n")});
+         std::string(
+             "'mmm_agent'@'localhost'\n'mmm_agent'@'192.168.0.65'\n'mmm_replication'@'192."
+             "168.0.65'\n")});
     host.answers.insert(
         host.answers.begin(),
         {"'mmm_replication'@'192.168.0.65' IDENTIFIED BY 'secret-r'",
@@ -160,9 +162,9 @@ TEST_F(Preparing, KnowsAHostOnlyByItsName)
     EXPECT_EQ(outcome.exit_status, exit_failed);
     EXPECT_THAT(
         outcome.messages,
-        ElementsAre(
-            StartsWith("this host calls itself \"db7\", but the configuration file has the hosts "
-                       "M1, M2, slave1")));
+        ElementsAre(StartsWith(
+            "this host calls itself \"db7\", but the configuration file has the hosts "
+            "M1, M2, slave1")));
 }
 
 TEST_F(Preparing, KnowsAHostThatHasNotItsAddress)
@@ -173,9 +175,10 @@ TEST_F(Preparing, KnowsAHostThatHasNotItsAddress)
 
     EXPECT_THAT(
         outcome.messages,
-        ElementsAre("the configuration file gives M2 the address 192.168.0.66, which this host "
-                    "does not have (it "
-                    "has 192.168.0.99); correct its \"ip\" in the file of every host"));
+        ElementsAre(
+            "the configuration file gives M2 the address 192.168.0.66, which this host "
+            "does not have (it "
+            "has 192.168.0.99); correct its \"ip\" in the file of every host"));
     EXPECT_EQ(host.commands().size(), 1U);
 }
 
@@ -260,12 +263,13 @@ TEST(ThePlacesOfAServer, AreNamedWhereTheyAreNotDebians)
     const auto wanted = wanted_by(description_text(wish, {"a", "r", "c"}));
     EXPECT_THAT(
         wanted.description.resources.front().parameters,
-        testing::IsSupersetOf(model::OrderedPairs{
-            {"config", "/etc/my.cnf"},
-            {"binary", "/usr/libexec/mysqld"},
-            {"datadir", "/srv/db"},
-            {"socket", "/var/lib/mysql/mysql.sock"},
-            {"pid", "/run/m.pid"}}));
+        testing::IsSupersetOf(
+            model::OrderedPairs{
+                {"config", "/etc/my.cnf"},
+                {"binary", "/usr/libexec/mysqld"},
+                {"datadir", "/srv/db"},
+                {"socket", "/var/lib/mysql/mysql.sock"},
+                {"pid", "/run/m.pid"}}));
     EXPECT_EQ(lines_for_places(host, wanted.config), "");
 }
 

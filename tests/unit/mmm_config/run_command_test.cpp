@@ -296,8 +296,9 @@ TEST_F(TheProgram, TakesTheMonitorsFileWhereTheAgentsOneIsWrong)
                 "' and what it includes)")));
     EXPECT_THAT(
         outcome.messages,
-        Contains("warning: mmm_agent.conf is ignored: it has errors for which MMM's agent would "
-                 "refuse it"));
+        Contains(
+            "warning: mmm_agent.conf is ignored: it has errors for which MMM's agent would "
+            "refuse it"));
     EXPECT_EQ(run(cat("check ", directory())).exit_status, exit_failed);
 }
 
@@ -360,8 +361,9 @@ TEST_F(TheProgram, TellsTheDifferenceToAnEmptyCluster)
     EXPECT_EQ(outcome.exit_status, exit_different);
     EXPECT_THAT(
         outcome.text,
-        HasSubstr("+ resource writer: ocf:mmm:vip ip=\"192.168.0.70\" writer_of=\"mysql\", meta "
-                  "failure-timeout=\"20s\"\n"));
+        HasSubstr(
+            "+ resource writer: ocf:mmm:vip ip=\"192.168.0.70\" writer_of=\"mysql\", meta "
+            "failure-timeout=\"20s\"\n"));
     EXPECT_EQ(cluster.changes, 0);
 }
 
@@ -541,8 +543,9 @@ TEST_F(TheProgram, TellsWhenSomebodyElseWasFaster)
 
     EXPECT_THAT(
         run_on("apply --yes").messages,
-        ElementsAre("somebody else changed the configuration at the same time; the listed "
-                    "differences remain: run \"mmm_config apply\" again"));
+        ElementsAre(
+            "somebody else changed the configuration at the same time; the listed "
+            "differences remain: run \"mmm_config apply\" again"));
 }
 
 TEST_F(TheProgram, NeedsAClusterToCompareWith)
@@ -601,8 +604,9 @@ TEST_F(TheProgram, PrintsGrantsAndTables)
     EXPECT_THAT(existing, Not(HasSubstr("'mmm_agent'@<address of a host> IDENTIFIED")));
     EXPECT_THAT(
         existing,
-        HasSubstr("GRANT REPLICATION SLAVE, CONNECTION_ADMIN ON *.* TO 'mmm_replication'@<address "
-                  "of a host>"));
+        HasSubstr(
+            "GRANT REPLICATION SLAVE, CONNECTION_ADMIN ON *.* TO 'mmm_replication'@<address "
+            "of a host>"));
     EXPECT_THAT(run("grants --table").text, HasSubstr("| MariaDB | for |"));
     EXPECT_THAT(run("directives").text, HasSubstr("| `<host>` | peer |"));
     EXPECT_EQ(run("--version").text, "mmm_config 1.2.3\n");

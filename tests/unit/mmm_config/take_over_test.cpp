@@ -315,10 +315,11 @@ TEST(AHostThatIsHandedOver, GetsItsFinalSettingsAndLosesItsUnit)
         {path, interim_settings("[mysqld]\nread_only = 1\n", "")}};
     host.answers = {
         {"address show",
-         std::string("1: lo inet 192.168.0.71/32 scope host lo\n"
-                     "2: eth0 inet 192.168.0.65/24 brd 192.168.0.255 scope global eth0\n"
-                     "2: eth0 inet 192.168.0.70/32 scope global eth0\n"
-                     "2: eth0 inet 192.168.0.99/32 scope global eth0\n")}};
+         std::string(
+             "1: lo inet 192.168.0.71/32 scope host lo\n"
+             "2: eth0 inet 192.168.0.65/24 brd 192.168.0.255 scope global eth0\n"
+             "2: eth0 inet 192.168.0.70/32 scope global eth0\n"
+             "2: eth0 inet 192.168.0.99/32 scope global eth0\n")}};
 
     ASSERT_TRUE(hand_host_to_cluster(host, {"192.168.0.70", "192.168.0.71"}));
     EXPECT_EQ(host.files[path], "[mysqld]\nread_only = 1\n");

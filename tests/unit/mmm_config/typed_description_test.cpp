@@ -34,8 +34,7 @@ active_master_role writer
 std::string outcome_of_text(const std::string& text, const std::string& file = "/etc/cluster.conf")
 {
     config::MmmFileContents read;
-    config::parse_mmm_config(
-        text, file, [](auto, const auto&, auto, auto&) {}, read);
+    config::parse_mmm_config(text, file, [](auto, const auto&, auto, auto&) {}, read);
     LoadedFiles files;
     files.config = model::mmm_config_of(read.assignments);
     files.errors = read.errors;

@@ -63,8 +63,9 @@ TEST_F(Promote, LeavesTheOperatorsWordBeforeTheClusterTriesAgain)
         Contains("# The promotion of 'M2' was refused: could not promote: 3 are missing"));
     EXPECT_THAT(
         cluster.logged,
-        Contains("root accepts on M2 that the promotion of M2 may lose data: could not promote: 3 "
-                 "are missing"));
+        Contains(
+            "root accepts on M2 that the promotion of M2 may lose data: could not promote: 3 "
+            "are missing"));
 }
 
 TEST_F(Promote, GivesTheRefusingServerTheTimeOfAMoveToStop)

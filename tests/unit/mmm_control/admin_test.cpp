@@ -48,8 +48,9 @@ TEST(SetOffline, WritesTheOrderAndWaitsUntilHostAndRolesHaveFollowed)
     EXPECT_THAT(cluster.calls, ElementsAre("write slave1 mmm-admin-mysql=offline"));
     EXPECT_THAT(
         cluster.logged,
-        ElementsAre("Admin changed state of 'slave1' from ONLINE to ADMIN_OFFLINE (root by "
-                    "mmm_control on M2)"));
+        ElementsAre(
+            "Admin changed state of 'slave1' from ONLINE to ADMIN_OFFLINE (root by "
+            "mmm_control on M2)"));
     EXPECT_EQ(cluster.pauses, 2);
 }
 

@@ -36,8 +36,9 @@ protected:
         move.number = number;
         move.time_ms = 1763719300123;
         move.to = to;
-        ASSERT_TRUE(config::HistoryFile(resource, directory)
-                        .append(move, Deadline::after(std::chrono::seconds(20))));
+        ASSERT_TRUE(
+            config::HistoryFile(resource, directory)
+                .append(move, Deadline::after(std::chrono::seconds(20))));
     }
 
     Reply run(std::string_view line)

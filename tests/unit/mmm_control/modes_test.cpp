@@ -60,8 +60,9 @@ TEST(TheMode, GoesToPassiveAndBackAndLeavesNothing)
     EXPECT_EQ(run(cluster, "mode").output, "PASSIVE");
     EXPECT_THAT(
         run(cluster, "show").output,
-        ::testing::StartsWith("# --- Monitor is in PASSIVE MODE ---\n"
-                              "# Cause: Admin switched to passive mode.\n"));
+        ::testing::StartsWith(
+            "# --- Monitor is in PASSIVE MODE ---\n"
+            "# Cause: Admin switched to passive mode.\n"));
     EXPECT_EQ(run(cluster, "set_active").output, "OK: Switched into active mode.");
     EXPECT_EQ(run(cluster, "mode").output, "ACTIVE");
     EXPECT_THAT(
@@ -133,8 +134,9 @@ TEST(SetIp, IsRememberedShownAndAppliedWhenTheClusterActsAgain)
         "OK: Set role 'writer(192.168.0.70)' to host 'M2'.");
     EXPECT_THAT(
         run(cluster, "show").output,
-        ::testing::HasSubstr("M2(192.168.0.66) master/ONLINE. Roles: reader(192.168.0.71), "
-                             "writer(192.168.0.70)\n"));
+        ::testing::HasSubstr(
+            "M2(192.168.0.66) master/ONLINE. Roles: reader(192.168.0.71), "
+            "writer(192.168.0.70)\n"));
     cluster.calls.clear();
     EXPECT_EQ(run(cluster, "set_active").output, "OK: Switched into active mode.");
 

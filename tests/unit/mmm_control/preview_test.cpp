@@ -64,8 +64,9 @@ TEST(APlanOfAMove, NamesItsOutcomeInJson)
 
     EXPECT_THAT(
         to("M2"),
-        ::testing::StartsWith(R"({"role": "writer", "from": "M1", "to": "M2", "outcome": "moves", )"
-                              R"("steps": [{"host": "M1", "step": ")"));
+        ::testing::StartsWith(
+            R"({"role": "writer", "from": "M1", "to": "M2", "outcome": "moves", )"
+            R"("steps": [{"host": "M1", "step": ")"));
     EXPECT_THAT(to("M1"), ::testing::HasSubstr(R"("outcome": "stays")"));
     EXPECT_THAT(to("slave1"), ::testing::HasSubstr(R"("outcome": "refused")"));
     servers.situation.behind(61);
@@ -87,8 +88,9 @@ TEST(APlanOfAMove, GivesTheRefusalsOfTheMoveItself)
     servers.error = Error{Errc::no_permission, "could not read the password file"};
     EXPECT_THAT(
         preview(cluster, servers, "plan move_role writer M2").output,
-        ::testing::EndsWith("not known: the servers were not asked: could not read the password "
-                            "file\n"));
+        ::testing::EndsWith(
+            "not known: the servers were not asked: could not read the password "
+            "file\n"));
 }
 
 } // namespace

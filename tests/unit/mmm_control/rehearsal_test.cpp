@@ -181,9 +181,10 @@ TEST_F(ARehearsal, CountsLostWritesAndGoesNoFurther)
     EXPECT_THAT(reply.output, StartsWith("ERROR: The drill of "));
     EXPECT_THAT(
         reply.output,
-        HasSubstr("\n  kill, M1 -> M2: 20 ms without writes, 3 writes lost\n  failed requests of a "
-                  "client that connects for each: 2\n  the writer was not "
-                  "moved back. Next: mmm_control move_role writer M1\n"));
+        HasSubstr(
+            "\n  kill, M1 -> M2: 20 ms without writes, 3 writes lost\n  failed requests of a "
+            "client that connects for each: 2\n  the writer was not "
+            "moved back. Next: mmm_control move_role writer M1\n"));
     EXPECT_TRUE(cluster.calls.empty());
     EXPECT_FALSE(probe.has_table);
 }

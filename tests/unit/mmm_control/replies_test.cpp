@@ -74,9 +74,10 @@ TEST(Show, WarnsAboveTheHosts)
 
     EXPECT_THAT(
         shown_by_show(cluster),
-        ::testing::StartsWith("# Warning: fencing is off (stonith-enabled=false)\n"
-                              "# Warning: agent on host M1 is not reachable\n"
-                              "  M1(192.168.0.65) master/HARD_OFFLINE. Roles: "));
+        ::testing::StartsWith(
+            "# Warning: fencing is off (stonith-enabled=false)\n"
+            "# Warning: agent on host M1 is not reachable\n"
+            "  M1(192.168.0.65) master/HARD_OFFLINE. Roles: "));
 }
 
 TEST(Mode, IsActiveWhenAllIsManaged)
@@ -203,8 +204,9 @@ TEST(Show, EndsWithThePreferredHostsOfRoles)
         ::testing::EndsWith("\n# Role writer is assigned to it's preferred host M1.\n"));
     EXPECT_THAT(
         shown(model::ACluster().prefers("writer", "M2")),
-        ::testing::EndsWith("\n# Role writer has M2 configured as it's preferred host but is "
-                            "assigned to M1 at the moment.\n"));
+        ::testing::EndsWith(
+            "\n# Role writer has M2 configured as it's preferred host but is "
+            "assigned to M1 at the moment.\n"));
     EXPECT_THAT(
         shown(nowhere),
         ::testing::EndsWith("\n# Role writer has M1 configured as it's preferred host.\n"));

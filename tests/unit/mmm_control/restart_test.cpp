@@ -340,8 +340,9 @@ TEST_F(ARestart, EndsAtAHostThatDoesNotCatchUpOrIsQuarantined)
     servers.situation.now.catch_up.reset();
     EXPECT_THAT(
         run("restart --all"),
-        HasSubstr("'slave1': the host is not back in service: its lag behind the writer could not "
-                  "be measured"));
+        HasSubstr(
+            "'slave1': the host is not back in service: its lag behind the writer could not "
+            "be measured"));
     cluster.now.says("slave1", "AWAITING_RECOVERY").node("slave1").attributes["mmm-reason-mysql"] =
         "has more";
     EXPECT_THAT(run("restart --all"), HasSubstr("it is AWAITING_RECOVERY: has more. Next"));

@@ -178,12 +178,10 @@ TEST_F(AnEventLoop, LetsAChildBeginTheNextOne)
         if (++ended == 3) {
             loop_.stop();
         } else {
-            EXPECT_TRUE(task.begin(
-                "test-child", [](int) {}, done));
+            EXPECT_TRUE(task.begin("test-child", [](int) {}, done));
         }
     };
-    ASSERT_TRUE(task.begin(
-        "test-child", [](int) {}, done));
+    ASSERT_TRUE(task.begin("test-child", [](int) {}, done));
     EXPECT_TRUE(loop_.run());
     EXPECT_EQ(ended, 3);
 }

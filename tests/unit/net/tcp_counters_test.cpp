@@ -17,9 +17,10 @@ namespace {
 TEST(AcceptedConnections, AreFoundByTheirNameWhereverTheyStand)
 {
     EXPECT_EQ(
-        parse_accepted_connections("Ip: Forwarding PassiveOpens\nIp: 1 9\n"
-                                   "Tcp: MaxConn ActiveOpens PassiveOpens AttemptFails\n"
-                                   "Tcp: -1 400 75 29\nUdp: InDatagrams\nUdp: 3\n"),
+        parse_accepted_connections(
+            "Ip: Forwarding PassiveOpens\nIp: 1 9\n"
+            "Tcp: MaxConn ActiveOpens PassiveOpens AttemptFails\n"
+            "Tcp: -1 400 75 29\nUdp: InDatagrams\nUdp: 3\n"),
         75);
 }
 

@@ -97,8 +97,9 @@ TEST(Metadata, AdvertisesActionsWithTheirTimesAndRoles)
     EXPECT_THAT(xml, HasSubstr("<action name=\"start\" timeout=\"60s\"/>"));
     EXPECT_THAT(
         xml,
-        HasSubstr("<action name=\"monitor\" timeout=\"20s\" interval=\"10s\" depth=\"10\" "
-                  "role=\"Promoted\"/>"));
+        HasSubstr(
+            "<action name=\"monitor\" timeout=\"20s\" interval=\"10s\" depth=\"10\" "
+            "role=\"Promoted\"/>"));
     EXPECT_THAT(xml, HasSubstr("<action name=\"meta-data\" timeout=\"5s\"/>"));
 }
 

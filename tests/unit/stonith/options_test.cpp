@@ -30,9 +30,9 @@ std::string refusal(const Values& values)
 
 TEST(StandardInput, IsReadAsTheApiSays)
 {
-    const auto values =
-        parse_lines("# a comment\naction=off\n\n  plug = x\nplug=M1\nplug=M2\nunknown=1\n"
-                    "noise\nverify=\nwitness=a=b\r\n");
+    const auto values = parse_lines(
+        "# a comment\naction=off\n\n  plug = x\nplug=M1\nplug=M2\nunknown=1\n"
+        "noise\nverify=\nwitness=a=b\r\n");
     EXPECT_THAT(
         values,
         ElementsAre(

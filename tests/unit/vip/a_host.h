@@ -22,12 +22,13 @@ class AHost {
 public:
     AHost& with_link(int index, std::string name)
     {
-        view_.links.push_back(net::Link{
-            .index = index,
-            .name = std::move(name),
-            .is_ethernet = true,
-            .administratively_up = true,
-            .has_carrier = true});
+        view_.links.push_back(
+            net::Link{
+                .index = index,
+                .name = std::move(name),
+                .is_ethernet = true,
+                .administratively_up = true,
+                .has_carrier = true});
         return *this;
     }
 
@@ -40,20 +41,25 @@ public:
 
     AHost& with_network(int link, std::string_view network, unsigned prefix, unsigned metric = 0)
     {
-        view_.networks.push_back(net::ConnectedNetwork{
-            .network = ip(network), .prefix_length = prefix, .link_index = link, .metric = metric});
+        view_.networks.push_back(
+            net::ConnectedNetwork{
+                .network = ip(network),
+                .prefix_length = prefix,
+                .link_index = link,
+                .metric = metric});
         return *this;
     }
 
     AHost&
     with_address(int link, std::string_view address, unsigned prefix, std::uint32_t flags = 0)
     {
-        view_.addresses.push_back(net::InterfaceAddress{
-            .address = ip(address),
-            .prefix_length = prefix,
-            .link_index = link,
-            .peer = ip(address),
-            .flags = flags});
+        view_.addresses.push_back(
+            net::InterfaceAddress{
+                .address = ip(address),
+                .prefix_length = prefix,
+                .link_index = link,
+                .peer = ip(address),
+                .flags = flags});
         return *this;
     }
 

@@ -138,7 +138,7 @@ Json object_json(const std::optional<SchemaObject>& object, Json::Members more)
         {"kind", object ? Json(object->kind) : Json()},
         {"schema", object ? Json(object->name.schema) : Json()},
         {"name", object ? Json(object->name.name) : Json()}};
-    members.insert(members.end(), more.begin(), more.end());
+    members.append_range(more);
     return Json::object(members);
 }
 
@@ -184,7 +184,7 @@ DataResult HostComparison::result() const
 DataResult ComparisonReport::result() const
 {
     for (const auto worst : {DataResult::differs, DataResult::incomplete}) {
-        if (std::ranges::count(hosts, worst, &HostComparison::result) > 0) {
+        if (std::ranges::contains(hosts, worst, &HostComparison::result)) {
             return worst;
         }
     }
@@ -229,11 +229,11 @@ void TablesInDoubt::add(
         are_sequences = are_sequences || crash->has_sequences;
         are_those_in_memory = are_those_in_memory || !crash->emptied.empty();
         is_xa = is_xa || crash->has_unknown_xa;
-        altered.insert(altered.end(), crash->altered.begin(), crash->altered.end());
+        altered.append_range(crash->altered);
         are_all = are_all || crash->was_unsynced;
     }
     if (comparison && comparison->result == DataResult::differs) {
-        named.insert(named.end(), comparison->differing.begin(), comparison->differing.end());
+        named.append_range(comparison->differing);
         are_all = are_all || comparison->has_more || comparison->has_reused_gtids;
         // Whoever ends such a transaction by hand may commit what the writer has rolled back.
         if (contains(named, prepared_xa_object().to_text())) {
@@ -256,8 +256,7 @@ bool TablesInDoubt::is_of_crash(const StoredTable& table) const
         name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '.'; });
     // A file's name has codes such as "@002d" for all other characters.
     const bool was_altered = std::ranges::any_of(altered, [&](const std::string& file) {
-        return file == name || file == further_tables ||
-               (!is_plain && file.find('@') != std::string::npos);
+        return file == name || file == further_tables || (!is_plain && file.contains('@'));
     });
     return was_altered || (are_those_without_transactions && table.lacks_transactions()) ||
            (are_sequences && table.is_sequence);

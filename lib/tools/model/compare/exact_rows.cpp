@@ -27,10 +27,10 @@ ValueForm form_of(const TableColumn& column)
         "int", "bigint", "tinyint", "smallint", "mediumint", "decimal", "year"};
     constexpr std::array quoted{"datetime", "timestamp", "date", "time", "uuid", "inet4", "inet6"};
     const std::string_view type = column.type;
-    if (std::ranges::find(numbers, type) != numbers.end()) {
+    if (std::ranges::contains(numbers, type)) {
         return ValueForm::number;
     }
-    if (std::ranges::find(quoted, type) != quoted.end()) {
+    if (std::ranges::contains(quoted, type)) {
         return ValueForm::quoted;
     }
     if (type == "float" || type == "double") {
@@ -58,7 +58,7 @@ std::string plain_literal(ValueForm form, const std::string& text)
     if (form == ValueForm::quoted) {
         return string_literal(text, "");
     }
-    return form == ValueForm::floating && text.find('e') == std::string::npos ? text + "e0" : text;
+    return form == ValueForm::floating && !text.contains('e') ? text + "e0" : text;
 }
 
 /// Half the size of a hexadecimal literal. The server's client would change line ends.

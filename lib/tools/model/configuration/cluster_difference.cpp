@@ -158,7 +158,7 @@ private:
         }
         std::erase_if(into, [&](const auto& pair) {
             const bool forget = find_pair(plan.parameters, pair.first) == nullptr &&
-                                std::ranges::find(ours_, pair.first) != ours_.end();
+                                std::ranges::contains(ours_, pair.first);
             if (forget) {
                 line(cat("- parameter of ", plan.id, ": ", pair.first, "=\"", pair.second, "\""));
             }

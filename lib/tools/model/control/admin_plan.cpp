@@ -189,7 +189,7 @@ AdminDecision plan_offline(const ClusterStatus& status, const MmmView& roles, st
     if (!status.quorate) {
         return without_quorum(host);
     }
-    const bool pinned = std::ranges::find(roles.pinned, target->name) != roles.pinned.end();
+    const bool pinned = std::ranges::contains(roles.pinned, target->name);
     return AdminPlan{
         .host = target->name,
         .order = {Kind::offline, 0},

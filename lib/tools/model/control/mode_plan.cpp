@@ -180,7 +180,7 @@ std::optional<std::string> refuse_host_for_ip(
         return cat("ERROR: Unknown host name '", host, "'!");
     }
     const auto capable = capable_hosts(roles, role);
-    if (std::ranges::find(capable, host) == capable.end()) {
+    if (!std::ranges::contains(capable, host)) {
         return cat(
             "ERROR: Host '",
             host,

@@ -34,7 +34,7 @@ refuse_like_mmm(const MmmView& roles, const ClusterRole& role, const Host& host,
             ".");
     }
     const auto capable = capable_hosts(roles, role);
-    if (std::ranges::find(capable, host.name) == capable.end()) {
+    if (!std::ranges::contains(capable, host.name)) {
         return cat(
             "ERROR: Host '",
             host.name,
@@ -298,7 +298,7 @@ std::vector<std::string> capable_hosts(const MmmView& roles, const ClusterRole& 
 {
     std::vector<std::string> names;
     for (const auto& host : roles.hosts) {
-        const bool kept_away = std::ranges::find(role.never_on, host.name) != role.never_on.end();
+        const bool kept_away = std::ranges::contains(role.never_on, host.name);
         if (!kept_away && (!role.follows_promoted || host.mode == HostMode::master)) {
             names.push_back(host.name);
         }

@@ -184,7 +184,7 @@ Followers find_followers(const MoveSituation& situation)
     add(situation.candidate);
     std::ranges::for_each(situation.others, add);
     for (const auto& name : situation.rules.hosts) {
-        if (std::ranges::count(hosts, name, &HostSeries::name) == 0) {
+        if (!std::ranges::contains(hosts, name, &HostSeries::name)) {
             hosts.push_back({name, {}}); // its server is down
         }
     }

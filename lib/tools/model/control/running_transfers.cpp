@@ -28,13 +28,13 @@ bool has_transfer_resource(const ClusterStatus& status, const std::string& host)
 bool gives_data(const ClusterStatus& status, const std::string& host)
 {
     return std::ranges::any_of(status.instances, [&](const ResourceInstance& each) {
-        return each.agent == transfer_agent && std::ranges::count(each.nodes, host) > 0;
+        return each.agent == transfer_agent && std::ranges::contains(each.nodes, host);
     });
 }
 
 bool has_transfer_ban(const ClusterStatus& status, const std::string& host)
 {
-    return std::ranges::count(status.bans, transfer_ban(host), &Ban::constraint) > 0;
+    return std::ranges::contains(status.bans, transfer_ban(host), &Ban::constraint);
 }
 
 std::optional<TransferState> told_by(const ClusterNode& node)

@@ -78,7 +78,7 @@ bool ArchiveLine::passes(const Transactions& position) const
     }
     const auto beginning = last_of_domains(steps.front().piece->before);
     return std::ranges::all_of(last_of_domains(position.of_writers()), [&](const GtidRange& last) {
-        return step_with(last) != nullptr || std::ranges::count(beginning, last) > 0;
+        return step_with(last) != nullptr || std::ranges::contains(beginning, last);
     });
 }
 

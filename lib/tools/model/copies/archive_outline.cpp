@@ -65,11 +65,13 @@ Result<> ArchiveOutline::add_earlier(
             const bool leads_on = landmarks_ && piece.link == PieceLink::next &&
                                   next_link == PieceLink::next && listed.after == next_before &&
                                   !parents_.contains(piece.number);
-            return !leads_on ? std::nullopt
-                             : std::optional(Kind{
-                                   !piece.file.name.empty(),
-                                   missing.contains(piece.number),
-                                   landmarks_->end_time && piece.since >= *landmarks_->end_time});
+            return !leads_on
+                       ? std::nullopt
+                       : std::optional(
+                             Kind{
+                                 !piece.file.name.empty(),
+                                 missing.contains(piece.number),
+                                 landmarks_->end_time && piece.since >= *landmarks_->end_time});
         };
     while (!pieces.empty() && !index_.pieces.empty()) {
         const auto& next = index_.pieces.back();

@@ -26,7 +26,7 @@ bool starts_with_one_of(std::string_view name, std::initializer_list<std::string
 /// Of a statement under way, or one of the server's own logs.
 bool is_passing_table(std::string_view path)
 {
-    return path.find("/#sql") != std::string_view::npos ||
+    return path.contains("/#sql") ||
            starts_with_one_of(path, {"mysql/general_log.", "mysql/slow_log."});
 }
 

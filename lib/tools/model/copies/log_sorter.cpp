@@ -95,7 +95,7 @@ bool LogSorter::is_archived(const LoggedTransaction& transaction) const
 void LogSorter::begin_domain(const GtidRange& first)
 {
     const auto known = last_of_domains(common_);
-    if (std::ranges::count(known, first.domain, &GtidRange::domain) > 0 || first.first <= 1 ||
+    if (std::ranges::contains(known, first.domain, &GtidRange::domain) || first.first <= 1 ||
         first.first == numbers_between_gaps) {
         return;
     }

@@ -85,7 +85,7 @@ std::string doubt_about_writer(const RebuildSituation& at)
     if (!at.term->broken_log.empty() || (comparison && comparison->has_reused_gtids)) {
         return "the writer's binary log was reset, or leaves changes out";
     }
-    if (std::ranges::count(writer->doubts, model::Trouble::damage, &model::Doubt::trouble) > 0) {
+    if (std::ranges::contains(writer->doubts, model::Trouble::damage, &model::Doubt::trouble)) {
         return "the writer reports damaged data too";
     }
     if (writer->crash || writer->is_known_to_differ() ||

@@ -109,7 +109,7 @@ bool ReplayCourse::is_wanted(const LoggedTransaction& transaction) const
 {
     return !end_.transactions || end_.transactions->covers(transaction.gtid) ||
            (transaction.numbers &&
-            std::ranges::count(last_wanted_, transaction.numbers->domain, &GtidRange::domain) == 0);
+            !std::ranges::contains(last_wanted_, transaction.numbers->domain, &GtidRange::domain));
 }
 
 Result<> ReplayCourse::check_end() const
@@ -123,7 +123,7 @@ Result<> ReplayCourse::check_end() const
     }
     const auto reached = last_of_domains(position());
     const bool is_there = std::ranges::all_of(
-        last_wanted_, [&](const GtidRange& last) { return std::ranges::count(reached, last) > 0; });
+        last_wanted_, [&](const GtidRange& last) { return std::ranges::contains(reached, last); });
     if (end_.transactions && !(has_arrived_ && is_there)) {
         return Error{
             Errc::refused,

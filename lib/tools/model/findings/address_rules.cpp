@@ -43,7 +43,7 @@ void check_addresses(Review& at)
     }
     if (!missing.empty()) {
         found.because.emplace_back("no_quorum");
-        if (std::ranges::count(at.roles.hosts, HostState::online, &Host::state) == 0) {
+        if (!std::ranges::contains(at.roles.hosts, HostState::online, &Host::state)) {
             found.because.emplace_back("disk_space");
         }
         const auto fact = cat(
@@ -126,7 +126,7 @@ void check_readers(Review& at, const Host& host)
             !role.exclusive && (host.state == HostState::replication_delay ||
                                 host.state == HostState::replication_fail)) {
             const bool is_last_resort =
-                std::ranges::count(at.roles.hosts, HostState::online, &Host::state) == 0;
+                !std::ranges::contains(at.roles.hosts, HostState::online, &Host::state);
             at.inform(
                 {"readers",
                  cat(host.name,
@@ -162,7 +162,7 @@ void check_bystander(Review& at, const Host& host)
 
 void check_all_served(Review& at)
 {
-    if (std::ranges::count(at.made.findings, "readers", &Finding::subject) == 0 &&
+    if (!std::ranges::contains(at.made.findings, "readers", &Finding::subject) &&
         !std::ranges::all_of(at.roles.roles, &ClusterRole::exclusive)) {
         at.add({"readers", "every host has a reader address"});
     }

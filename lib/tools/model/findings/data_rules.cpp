@@ -32,9 +32,7 @@ Finding& add_doubt(Review& at, const Host& host, const Doubt& doubt)
 void add_shared_doubt(Review& at, const Host& host, const Doubt& doubt)
 {
     const auto& all = at.roles.hosts;
-    const auto has_it = [&](const Host& each) {
-        return std::ranges::count(each.doubts, doubt) > 0;
-    };
+    const auto has_it = [&](const Host& each) { return std::ranges::contains(each.doubts, doubt); };
     const auto count = std::ranges::count_if(all, has_it);
     if (count == 1 || count < std::ranges::count_if(all, &Host::running)) {
         add_doubt(at, host, doubt);

@@ -95,7 +95,7 @@ std::vector<Rule> all_rules()
           writer_rules(),
           address_rules(),
           last_rules()}) {
-        all.insert(all.end(), more.begin(), more.end());
+        all.append_range(more);
     }
     return all;
 }
@@ -298,7 +298,7 @@ std::vector<Finding> Assessment::about(std::string_view host) const
             std::ranges::copy_if(findings, std::back_inserter(wanted), [&](const Finding& other) {
                 return other.root == each.id && other.id != each.id;
             });
-        } else if (std::ranges::count(wanted, each.id, &Finding::id) == 0) {
+        } else if (!std::ranges::contains(wanted, each.id, &Finding::id)) {
             wanted.emplace_back(each).root = each.id;
         }
     }

@@ -35,7 +35,7 @@ bool is_unexplained(const Review& at, const Host& host)
 /// For Remark::because: a full disk explains why the host's server or its replication has stopped.
 std::vector<std::string> causes_on_disk(const Review& at, const Host& host)
 {
-    return std::ranges::count(at.seen.disks_of(host), DiskRoom::full, &DiskSpace::room) > 0
+    return std::ranges::contains(at.seen.disks_of(host), DiskRoom::full, &DiskSpace::room)
                ? std::vector{host.name}
                : std::vector<std::string>();
 }
@@ -416,7 +416,7 @@ void check_online(Review& at, const Host& host)
     }
     otherwise<Obstacle::set_aside>(at, host);
     const bool is_shut_out =
-        host.promoted && std::ranges::count(host.doubts, Trouble::unreachable, &Doubt::trouble) > 0;
+        host.promoted && std::ranges::contains(host.doubts, Trouble::unreachable, &Doubt::trouble);
     if (host.state != HostState::online && host.reachable && !is_shut_out &&
         is_unexplained(at, host)) {
         Remark remark{host.name, state_with_reason(host), cat("mmm_control checks ", host.name)};

@@ -76,7 +76,7 @@ void excuse_switchover(const Observation& seen, Assessment& made)
             each.weight = Weight::note;
         }
     }
-    if (std::ranges::count(made.findings, Weight::critical, &Finding::weight) == 0) {
+    if (!std::ranges::contains(made.findings, Weight::critical, &Finding::weight)) {
         made.verdict = cat(writer->name, " is the writer. A switchover to ", next, " is running.");
         made.is_maintenance = true;
     }
@@ -122,7 +122,7 @@ bool comes_with_planned_work(const Finding& finding)
 void excuse_ordered_work(const Observation& seen, Assessment& made)
 {
     excuse_switchover(seen, made);
-    if (std::ranges::count(made.findings, Weight::critical, &Finding::weight) > 0) {
+    if (std::ranges::contains(made.findings, Weight::critical, &Finding::weight)) {
         return;
     }
     for (const auto& host : seen.roles.hosts) {

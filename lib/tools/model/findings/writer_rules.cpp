@@ -101,13 +101,15 @@ void check_standby(Review& at)
 Remark why_no_writer(const Review& at)
 {
     if (at.lacks_ticket()) {
-        return unfinished_hand_back(at).value_or(Remark{
-            "writer",
-            cat("no host is promoted, since the cluster does not have the ticket ",
-                site_ticket(at.roles.database),
-                " (a restart of all nodes loses it), and does not replicate from another site"),
-            "wait until the other site is reachable; if that site has not been promoted: mmm_site "
-            "reopen"});
+        return unfinished_hand_back(at).value_or(
+            Remark{
+                "writer",
+                cat("no host is promoted, since the cluster does not have the ticket ",
+                    site_ticket(at.roles.database),
+                    " (a restart of all nodes loses it), and does not replicate from another site"),
+                "wait until the other site is reachable; if that site has not been promoted: "
+                "mmm_site "
+                "reopen"});
     }
     for (const auto& each : at.view.status.instances) {
         const bool rises = each.role == InstanceRole::promoting;
@@ -250,11 +252,12 @@ void check_writable(Review& at, const Host& host)
 {
     const auto* server = at.seen.server(host.name);
     if (host.promoted && server != nullptr && server->facts && server->facts->read_only) {
-        at.add(unfinished_hand_back(at).value_or(Remark{
-                   host.name,
-                   "the host is the writer, but its server is read-only",
-                   "wait if a switchover is running; otherwise: crm_mon -1rf",
-                   {"no_quorum"}}))
+        at.add(unfinished_hand_back(at).value_or(
+                   Remark{
+                       host.name,
+                       "the host is the writer, but its server is read-only",
+                       "wait if a switchover is running; otherwise: crm_mon -1rf",
+                       {"no_quorum"}}))
             .headline = at.writer_but("its server is read-only");
     }
 }

@@ -105,7 +105,7 @@ Releaser judge_releaser(const LossCase& at, const Host& host)
     if (!host.bystander.empty() || (answer != nullptr && !answer->bystander.empty())) {
         return {Release::never, "is a bystander (sends no semi-sync acknowledgements)"};
     }
-    if (std::ranges::count(host.doubts, Trouble::no_notes, &Doubt::trouble) > 0) {
+    if (std::ranges::contains(host.doubts, Trouble::no_notes, &Doubt::trouble)) {
         return {
             Release::never, "cannot write its state files (sends no semi-sync acknowledgements)"};
     }

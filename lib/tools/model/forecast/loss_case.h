@@ -37,7 +37,7 @@ struct LossCase {
             because.emplace_back(subject);
         }
         Remark finding{std::string(subject), std::move(cause), std::move(next), std::move(because)};
-        if (std::ranges::count(forecast.objections, finding) == 0) {
+        if (!std::ranges::contains(forecast.objections, finding)) {
             forecast.objections.push_back(std::move(finding));
         }
     }

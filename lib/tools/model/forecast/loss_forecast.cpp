@@ -36,7 +36,7 @@ places_after_loss(const LossCase& at, const std::function<bool(const ResourceIns
     std::vector<std::string> nodes;
     for (const auto& instance : at.schedule.instances) {
         if (is_meant(instance)) {
-            nodes.insert(nodes.end(), instance.nodes.begin(), instance.nodes.end());
+            nodes.append_range(instance.nodes);
         }
     }
     std::erase_if(nodes, [&](const std::string& node) { return at.is_lost(node); });
@@ -251,8 +251,8 @@ void foresee_writes(LossCase& at)
     }
     const auto waits = foresee_acknowledgement(at);
     away.about += waits.about;
-    away.parts.insert(away.parts.end(), waits.parts.begin(), waits.parts.end());
-    away.unmeasured.insert(away.unmeasured.end(), waits.unmeasured.begin(), waits.unmeasured.end());
+    away.parts.append_range(waits.parts);
+    away.unmeasured.append_range(waits.unmeasured);
     at.forecast.away = std::move(away);
 }
 

@@ -38,7 +38,7 @@ defaults
 
 std::string with_port(const std::string& address, std::string_view port)
 {
-    const bool is_ipv6 = address.find(':') != std::string::npos;
+    const bool is_ipv6 = address.contains(':');
     return is_ipv6 ? cat("[", address, "]:", port) : cat(address, ":", port);
 }
 
@@ -47,9 +47,8 @@ std::string bind_line(const MmmConfig& config, const HaproxyPorts& ports, std::u
     if (ports.address) {
         return cat("    bind ", with_port(net::to_text(*ports.address), cat(port)), "\n");
     }
-    const bool uses_ipv6 = std::ranges::any_of(config.hosts, [](const MmmValues& host) {
-        return host.text("ip").find(':') != std::string::npos;
-    });
+    const bool uses_ipv6 = std::ranges::any_of(
+        config.hosts, [](const MmmValues& host) { return host.text("ip").contains(':'); });
     return uses_ipv6 ? cat("    bind [::]:", port, " v4v6\n") : cat("    bind :", port, "\n");
 }
 
@@ -72,7 +71,7 @@ std::vector<std::string> reading_hosts(const MmmConfig& config)
     for (const auto& role : config.roles) {
         if (role.text("mode") == "balanced") {
             const auto hosts = role.list("hosts");
-            names.insert(names.end(), hosts.begin(), hosts.end());
+            names.append_range(hosts);
         }
     }
     if (names.empty()) {

@@ -120,8 +120,9 @@ public:
     MmmClusterPlan plan() &&
     {
         if (writer_ == nullptr) {
-            plan_.errors.emplace_back("no role takes the writes: active_master_role is missing, or "
-                                      "names no existing role");
+            plan_.errors.emplace_back(
+                "no role takes the writes: active_master_role is missing, or "
+                "names no existing role");
             return std::move(plan_);
         }
         plan_.description.properties = {
@@ -163,7 +164,7 @@ public:
         keep_off_voter();
         add_source();
         auto warnings = mmm_warnings(config_);
-        plan_.warnings.insert(plan_.warnings.end(), warnings.begin(), warnings.end());
+        plan_.warnings.append_range(warnings);
         return std::move(plan_);
     }
 
@@ -352,7 +353,7 @@ private:
             return;
         }
         into.emplace_back("nic", *interfaces.begin());
-        into.emplace_back("cidr_netmask", elsewhere->find(':') == std::string::npos ? "32" : "128");
+        into.emplace_back("cidr_netmask", !elsewhere->contains(':') ? "32" : "128");
     }
 
     /// Hardly any site has larger networks than these, and in one that has it works all the same.
@@ -385,20 +386,22 @@ private:
     {
         const auto& name = writer_->name();
         auto& constraints = plan_.description.constraints;
-        constraints.emplace_back(ColocationSpec{
-            .id = cat(name, "-with-promoted"),
-            .resource = name,
-            .with = clone_id(),
-            .with_role = "Promoted"});
-        constraints.emplace_back(OrderingSpec{
-            .id = cat("demote-then-", name),
-            .first = clone_id(),
-            .first_action = "demote",
-            .then = name,
-            .then_action = "stop",
-            // A mandatory one blocks the stop of the address, and a node's shutdown with it, when
-            // the demotion was done in an earlier transition and no host is promoted.
-            .optional = true});
+        constraints.emplace_back(
+            ColocationSpec{
+                .id = cat(name, "-with-promoted"),
+                .resource = name,
+                .with = clone_id(),
+                .with_role = "Promoted"});
+        constraints.emplace_back(
+            OrderingSpec{
+                .id = cat("demote-then-", name),
+                .first = clone_id(),
+                .first_action = "demote",
+                .then = name,
+                .then_action = "stop",
+                // A mandatory one blocks the stop of the address, and a node's shutdown with it,
+                // when the demotion was done in an earlier transition and no host is promoted.
+                .optional = true});
     }
 
     /// Where the roles may be: first the writer, then each other role.
@@ -409,14 +412,15 @@ private:
             constraints.emplace_back(std::move(place));
         }
         if (writer_->given("prefer")) {
-            constraints.emplace_back(LocationSpec{
-                .id = cat("mmm-prefer-", writer_->name()),
-                .resource = clone_id(),
-                .score = std::to_string(preference),
-                .role = "Promoted",
-                .expressions = {
-                    {"#uname", "eq", writer_->text("prefer")},
-                    {attribute_name("state", database_id), "eq", "ONLINE"}}});
+            constraints.emplace_back(
+                LocationSpec{
+                    .id = cat("mmm-prefer-", writer_->name()),
+                    .resource = clone_id(),
+                    .score = std::to_string(preference),
+                    .role = "Promoted",
+                    .expressions = {
+                        {"#uname", "eq", writer_->text("prefer")},
+                        {attribute_name("state", database_id), "eq", "ONLINE"}}});
         }
         for (const auto& role : config_.roles) {
             if (&role != writer_) {
@@ -438,28 +442,31 @@ private:
         // host is liked less than another, so this is for roles that leave a host free only.
         const bool avoids_writer = config_.top.text("readers_on_writer") == "avoid";
         if (balanced && (avoids_writer || role.list("ips").size() < hosts.size())) {
-            constraints.emplace_back(ColocationSpec{
-                .id = cat(role.name(), "-beside-the-writer"),
-                .resource = resource,
-                .with = clone_id(),
-                .with_role = "Promoted",
-                .score = avoids_writer ? "-500" : "-100"});
+            constraints.emplace_back(
+                ColocationSpec{
+                    .id = cat(role.name(), "-beside-the-writer"),
+                    .resource = resource,
+                    .with = clone_id(),
+                    .with_role = "Promoted",
+                    .score = avoids_writer ? "-500" : "-100"});
         }
         for (const auto& host : config_.hosts) {
-            if (std::ranges::find(hosts, host.name()) == hosts.end()) {
-                constraints.emplace_back(LocationSpec{
-                    .id = cat("mmm-hosts-", role.name(), "-", host.name()),
-                    .resource = resource,
-                    .score = "-INFINITY",
-                    .node = host.name()});
+            if (!std::ranges::contains(hosts, host.name())) {
+                constraints.emplace_back(
+                    LocationSpec{
+                        .id = cat("mmm-hosts-", role.name(), "-", host.name()),
+                        .resource = resource,
+                        .score = "-INFINITY",
+                        .node = host.name()});
             }
         }
         if (!balanced && role.given("prefer")) {
-            constraints.emplace_back(LocationSpec{
-                .id = cat("mmm-prefer-", role.name()),
-                .resource = resource,
-                .score = "200",
-                .node = role.text("prefer")});
+            constraints.emplace_back(
+                LocationSpec{
+                    .id = cat("mmm-prefer-", role.name()),
+                    .resource = resource,
+                    .score = "200",
+                    .node = role.text("prefer")});
         }
     }
 
@@ -468,10 +475,11 @@ private:
         if (config_.top.given("source")) {
             plan_.description.resources.front().parameters.emplace_back(
                 "source", config_.top.text("source"));
-            plan_.description.constraints.emplace_back(TicketSpec{
-                .id = cat("mmm-site-", database_id),
-                .ticket = site_ticket(database_id),
-                .resource = clone_id()});
+            plan_.description.constraints.emplace_back(
+                TicketSpec{
+                    .id = cat("mmm-site-", database_id),
+                    .ticket = site_ticket(database_id),
+                    .resource = clone_id()});
         }
     }
 
@@ -483,11 +491,12 @@ private:
             return;
         }
         plan_.description.resources.front().parameters.emplace_back("voters", vote->name);
-        plan_.description.constraints.emplace_back(LocationSpec{
-            .id = cat("mmm-hosts-", database_id, "-", vote->name),
-            .resource = clone_id(),
-            .score = "-INFINITY",
-            .node = vote->name});
+        plan_.description.constraints.emplace_back(
+            LocationSpec{
+                .id = cat("mmm-hosts-", database_id, "-", vote->name),
+                .resource = clone_id(),
+                .score = "-INFINITY",
+                .node = vote->name});
     }
 
     const MmmConfig& config_;
@@ -534,7 +543,7 @@ address_places(std::string_view resource, std::string_view role, std::string_vie
 std::vector<MmmParameter> mmm_parameters()
 {
     std::vector<MmmParameter> rows(shared_parameters.begin(), shared_parameters.end());
-    rows.insert(rows.end(), direct_parameters.begin(), direct_parameters.end());
+    rows.append_range(direct_parameters);
     return rows;
 }
 

@@ -91,9 +91,10 @@ void tell_mode(const MmmConfig& config, Lines& lines)
                 "\" once; the mode persists across restarts"));
     }
     if (!config.monitor.given("auto_set_online")) {
-        lines.emplace_back("monitor->auto_set_online is not given: as in MMM hosts that come back "
-                           "wait for \"mmm_control set_online\"; set a number of seconds to bring "
-                           "them ONLINE automatically");
+        lines.emplace_back(
+            "monitor->auto_set_online is not given: as in MMM hosts that come back "
+            "wait for \"mmm_control set_online\"; set a number of seconds to bring "
+            "them ONLINE automatically");
     }
 }
 
@@ -110,7 +111,7 @@ void tell_roles(const MmmConfig& config, Lines& lines)
     }
     for (const auto& host : config.hosts) {
         const auto hosts = writer == nullptr ? Lines{host.name()} : writer->list("hosts");
-        if (host.text("mode") == "master" && std::ranges::find(hosts, host.name()) == hosts.end()) {
+        if (host.text("mode") == "master" && !std::ranges::contains(hosts, host.name())) {
             lines.push_back(
                 cat("host \"",
                     host.name(),

@@ -84,8 +84,7 @@ public:
             const auto hosts = role.list("hosts");
             const auto prefer = role.text("prefer");
             if (role.given("prefer") && role.text("mode") == "exclusive" &&
-                config_.host(prefer) != nullptr &&
-                std::ranges::find(hosts, prefer) == hosts.end()) {
+                config_.host(prefer) != nullptr && !std::ranges::contains(hosts, prefer)) {
                 invalid(
                     found_.errors,
                     mmm_entry_name(MmmSection::role, role.name(), "prefer"),
@@ -173,7 +172,7 @@ private:
         const std::string& value,
         const Lines& allowed)
     {
-        if (std::ranges::find(allowed, value) == allowed.end()) {
+        if (!std::ranges::contains(allowed, value)) {
             invalid(
                 row.name == "this" ? found_.warnings : found_.errors,
                 mmm_entry_name(row.section, values.name(), row.name),
@@ -188,7 +187,7 @@ private:
     {
         static const Lines words{"0", "1", "false", "no", "off", "on", "true", "yes"};
         const auto value = values.text(row.name);
-        if (std::ranges::find(words, to_lower(value)) == words.end()) {
+        if (!std::ranges::contains(words, to_lower(value))) {
             invalid(
                 found_.errors,
                 mmm_entry_name(row.section, values.name(), row.name),
@@ -219,8 +218,8 @@ void refuse_unknown_checks(const MmmAssignments& assignments, Lines& lines)
     Lines told;
     for (const auto& line : assignments) {
         if (line.section != MmmSection::check ||
-            std::ranges::find(allowed, line.section_name) != allowed.end() ||
-            std::ranges::find(told, line.section_name) != told.end()) {
+            std::ranges::contains(allowed, line.section_name) ||
+            std::ranges::contains(told, line.section_name)) {
             continue;
         }
         told.push_back(line.section_name);

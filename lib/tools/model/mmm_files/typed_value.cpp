@@ -68,8 +68,7 @@ TypedValue read_address(const std::string& text)
 {
     const auto colon = std::min(text.rfind(':'), text.size());
     const auto front = text.substr(0, colon);
-    const bool has_port =
-        colon < text.size() && (front.find(':') == std::string::npos || front.ends_with(']'));
+    const bool has_port = colon < text.size() && (!front.contains(':') || front.ends_with(']'));
     return has_port ? TypedValue{std::string(trim(front, "[]")), text.substr(colon + 1)}
                     : TypedValue{without_prefix(text)};
 }
@@ -80,7 +79,7 @@ std::string_view without_comment(std::string_view line)
 {
     for (auto hash = line.find('#', 1); hash != std::string_view::npos;
          hash = line.find('#', hash + 1)) {
-        if (mmm_blanks.find(line[hash - 1]) != std::string_view::npos) {
+        if (mmm_blanks.contains(line[hash - 1])) {
             return trim(line.substr(0, hash), mmm_blanks);
         }
     }
@@ -101,7 +100,7 @@ Result<TypedValue> read_typed_value(const MmmDirective& row, std::string_view te
     if (row.type == MmmType::address && row.section == MmmSection::host) {
         return read_address(std::string(text));
     }
-    if (row.type == MmmType::addresses && text.find('/') != std::string_view::npos) {
+    if (row.type == MmmType::addresses && text.contains('/')) {
         auto addresses = split(text, cat(",", mmm_blanks));
         std::ranges::transform(addresses, addresses.begin(), without_prefix);
         return TypedValue{join(addresses, ", ")};

@@ -148,7 +148,7 @@ std::vector<Notification> risk_notifications(
     std::vector<Notification> news;
     for (const auto& doubt : published) {
         if ((doubt.trouble == Trouble::expiry || doubt.trouble == Trouble::login) &&
-            std::ranges::count(told, doubt) == 0) {
+            !std::ranges::contains(told, doubt)) {
             auto& one = news.emplace_back();
             one.kind = Notification::Kind::failover_at_risk;
             one.resource = subject.resource;

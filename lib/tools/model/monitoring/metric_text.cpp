@@ -111,9 +111,7 @@ const std::array node_metrics{
         "mmm_build_info",
         "version",
         "1; the label is the version of mmm_metrics.",
-        [](const Snapshot&, Samples& out) {
-            out.add({{"version", std::string(out.version)}}, 1);
-        }},
+        [](const Snapshot&, Samples& out) { out.add({{"version", std::string(out.version)}}, 1); }},
     Metric{
         "mmm_snapshot_timestamp_seconds",
         "",
@@ -246,7 +244,7 @@ const std::array cluster_metrics{
         }},
 };
 
-template<std::uint64_t DiskSpace::*Bytes>
+template<std::uint64_t DiskSpace::* Bytes>
 void sample_disks(const Snapshot& seen, Samples& out)
 {
     for (const auto& host : seen.roles.hosts) {
@@ -556,7 +554,7 @@ const std::array move_metrics{
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.totals.quarantined); }},
 };
 
-template<std::optional<std::int64_t> BackupTimes::*Time>
+template<std::optional<std::int64_t> BackupTimes::* Time>
 void sample_backup_time(const Snapshot& seen, Samples& out)
 {
     if (const auto& known = seen.backups.*Time) {

@@ -105,7 +105,7 @@ public:
     void cell(std::uint32_t table, std::uint32_t column, const Oid& index, MibValue value)
     {
         auto oid = at({table, 1, column});
-        oid.insert(oid.end(), index.begin(), index.end());
+        oid.append_range(index);
         values_[std::move(oid)] = std::move(value);
     }
 

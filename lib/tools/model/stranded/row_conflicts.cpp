@@ -35,7 +35,7 @@ std::string against_statement(const TableDefinition& table, const RowChange& cha
         for (std::size_t i = 0; i < image->size(); ++i) {
             const auto& column = table.columns[i];
             const bool is_in_key = std::ranges::any_of(table.unique_keys, [&](const auto& key) {
-                return std::ranges::count(key, i, &KeyPart::column) > 0;
+                return std::ranges::contains(key, i, &KeyPart::column);
             });
             if ((is_in_key || !column.is_generated) && !sql_value(column, (*image)[i])) {
                 return (*image)[i].kind == Cell::Kind::absent

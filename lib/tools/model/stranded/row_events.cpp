@@ -48,7 +48,7 @@ public:
             add_rows(static_cast<Rows>(type - write_rows_v1), false, body);
         } else if (type >= write_rows && type < write_rows + 3) {
             add_rows(static_cast<Rows>(type - write_rows), true, body);
-        } else if (std::ranges::find(without_changes, type) == without_changes.end()) {
+        } else if (!std::ranges::contains(without_changes, type)) {
             changes.unread =
                 cat("events of type ", type, " are not supported (compressed, partial, XA)");
         }

@@ -57,7 +57,7 @@ std::optional<std::string> named_members(const TableColumn& column, std::uint64_
         }
     }
     const bool are_exact = std::ranges::all_of(names, [](const std::string& name) {
-        return is_readable_text(name) && name.find('?') == std::string::npos &&
+        return is_readable_text(name) && !name.contains('?') &&
                name.find_first_not_of("0123456789") != std::string::npos;
     });
     return names.empty() || !are_exact ? std::nullopt

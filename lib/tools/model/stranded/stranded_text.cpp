@@ -88,8 +88,7 @@ std::string summary_of(const StrandedReview& review)
 /// A statement may be in any character set, and JSON is UTF-8.
 std::string ascii_of(std::string text)
 {
-    std::ranges::replace_if(
-        text, [](char c) { return static_cast<unsigned char>(c) > 0x7f; }, '?');
+    std::ranges::replace_if(text, [](char c) { return static_cast<unsigned char>(c) > 0x7f; }, '?');
     return text;
 }
 

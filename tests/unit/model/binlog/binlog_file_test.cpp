@@ -100,8 +100,9 @@ TEST(ABinaryLog, TellsWhereItsServerWroteByItself)
                        event(33, 3, "own") + event(42, 3, "own, with a tag");
     EXPECT_EQ(transactions_of(mysql, {3, ""})->size(), 2U);
     EXPECT_FALSE(transactions_of(
-        std::string_view("\xfd"
-                         "bin"),
+        std::string_view(
+            "\xfd"
+            "bin"),
         {3, ""}))
         << "MySQL's encrypted ones";
     EXPECT_FALSE(

@@ -141,8 +141,7 @@ protected:
     using Sessions = std::vector<std::uint64_t>;
 
     /// Returns the sessions that were to be ended. `change` acts before each look.
-    Sessions wait_for(
-        int seconds, void (*change)(CommitSigns&) = [](CommitSigns&) {})
+    Sessions wait_for(int seconds, void (*change)(CommitSigns&) = [](CommitSigns&) {})
     {
         Sessions ended;
         for (int look = 0; look < seconds; ++look) {

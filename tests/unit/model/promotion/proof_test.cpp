@@ -169,16 +169,18 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             {silent("m1"), silent("s1")},
             lossless(),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: s1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "AReplicaThatTheClusterDoesNotRunMayHaveAcknowledgedTheSame",
             m2(),
             {silent("m1")},
             lossless(),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: s1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "TheLastWriterItselfHasAllThatItWrote",
@@ -261,8 +263,9 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             {silent("m1"), silent("s1")},
             of_the_last_writer(),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: m1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "TheLastWriterItselfNeedsNobodyWhoLeftWithLess",
@@ -281,8 +284,9 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             {silent("m1"), s1("0-1-100")},
             with(lossless(), make_m2_the_last_writer),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: m1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "AReplicaThatLeftWithLessDoesNotMatter",
@@ -306,8 +310,9 @@ INSTANTIATE_TEST_SUITE_P(
                 [](PromotionRules& rules) {
                     rules.departed["s1"] = *Transactions::parse("0-1-120");
                 }),
-            std::string("refuse: s1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: s1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "TheWritersOwnWordSettlesIt",
@@ -326,8 +331,9 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-110"); }),
-            std::string("refuse: m1 became read-only with transactions that no reachable host has "
-                        "(0-1-110)") +
+            std::string(
+                "refuse: m1 became read-only with transactions that no reachable host has "
+                "(0-1-110)") +
                 give_up},
         Scenario{
             "WhatAWriterThatDidNotWaitAcknowledgedIsUnknown",
@@ -336,16 +342,18 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 lossless(),
                 [](PromotionRules& rules) { rules.record = record_of_m1(Durability::available); }),
-            std::string("refuse: the last writer m1 does not answer and may have committed "
-                        "transactions after 0-1-100 that no replica received") +
+            std::string(
+                "refuse: the last writer m1 does not answer and may have committed "
+                "transactions after 0-1-100 that no replica received") +
                 give_up},
         Scenario{
             "AHostThatWasAwayDoesNotTakeItsOldDataForTheLatest",
             Host("m2").has("0-1-40").with_semi_sync(),
             {silent("m1"), s1("0-1-40")},
             lossless(),
-            std::string("refuse: neither m2 nor any host that answers has the transactions that "
-                        "the last writer m1 had when it became writable (0-1-50)") +
+            std::string(
+                "refuse: neither m2 nor any host that answers has the transactions that "
+                "the last writer m1 had when it became writable (0-1-50)") +
                 give_up},
         Scenario{
             "WhatAReplicaHasIsFetchedAndCounts",
@@ -480,8 +488,9 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 of_the_last_writer(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-100"); }),
-            std::string("refuse: m1 does not answer and may hold acknowledged transactions that no "
-                        "other host has") +
+            std::string(
+                "refuse: m1 does not answer and may hold acknowledged transactions that no "
+                "other host has") +
                 give_up},
         Scenario{
             "AFormerWriterWithWritesOfItsOwnIsLeftOut",

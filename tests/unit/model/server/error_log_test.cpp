@@ -19,45 +19,51 @@ std::string reason(std::string_view text)
 TEST(TheReasonOfMariadb, IsItsFirstError)
 {
     EXPECT_EQ(
-        reason("2026-12-26  4:11:11 0 [Warning] failed to retrieve the MAC address\n"
-               "2026-12-26  4:11:11 0 [ERROR] InnoDB: The data file './ibdata1' must be writable\n"
-               "2026-12-26  4:11:11 0 [ERROR] Plugin 'InnoDB' registration as a STORAGE ENGINE "
-               "failed.\n"),
+        reason(
+            "2026-12-26  4:11:11 0 [Warning] failed to retrieve the MAC address\n"
+            "2026-12-26  4:11:11 0 [ERROR] InnoDB: The data file './ibdata1' must be writable\n"
+            "2026-12-26  4:11:11 0 [ERROR] Plugin 'InnoDB' registration as a STORAGE ENGINE "
+            "failed.\n"),
         "InnoDB: The data file './ibdata1' must be writable");
     EXPECT_EQ(
-        reason("2026-12-26  4:11:12 0 [ERROR] /usr/sbin/mariadbd: Error while setting value 'x' to "
-               "'innodb-flush-method'\n"),
+        reason(
+            "2026-12-26  4:11:12 0 [ERROR] /usr/sbin/mariadbd: Error while setting value 'x' to "
+            "'innodb-flush-method'\n"),
         "Error while setting value 'x' to 'innodb-flush-method'");
 }
 
 TEST(TheReasonOfMysql, HasNoTags)
 {
     EXPECT_EQ(
-        reason("2026-12-26T04:11:14.064503Z 1 [ERROR] [MY-011011] [Server] Failed to find valid "
-               "data directory.\n"
-               "2026-12-26T04:11:14.064684Z 0 [ERROR] [MY-010020] [Server] Data Dictionary "
-               "initialization failed.\n"
-               "2026-12-26T04:11:14.064709Z 0 [ERROR] [MY-010119] [Server] Aborting\n"),
+        reason(
+            "2026-12-26T04:11:14.064503Z 1 [ERROR] [MY-011011] [Server] Failed to find valid "
+            "data directory.\n"
+            "2026-12-26T04:11:14.064684Z 0 [ERROR] [MY-010020] [Server] Data Dictionary "
+            "initialization failed.\n"
+            "2026-12-26T04:11:14.064709Z 0 [ERROR] [MY-010119] [Server] Aborting\n"),
         "Failed to find valid data directory");
     EXPECT_EQ(
-        reason("2026-12-26T04:11:17.998631Z 0 [ERROR] InnoDB: The innodb_system data file "
-               "'ibdata1' must be writable\n"
-               "2026-12-26T04:11:17.998707Z 0 [ERROR] InnoDB: Plugin initialization aborted with "
-               "error Generic error\n"),
+        reason(
+            "2026-12-26T04:11:17.998631Z 0 [ERROR] InnoDB: The innodb_system data file "
+            "'ibdata1' must be writable\n"
+            "2026-12-26T04:11:17.998707Z 0 [ERROR] InnoDB: Plugin initialization aborted with "
+            "error Generic error\n"),
         "InnoDB: The innodb_system data file 'ibdata1' must be writable");
     EXPECT_EQ(
-        reason("mysqld: [ERROR] Found option without preceding group in config file /etc/my.cnf at "
-               "line 1.\n"
-               "mysqld: [ERROR] Fatal error in defaults handling. Program aborted!\n"),
+        reason(
+            "mysqld: [ERROR] Found option without preceding group in config file /etc/my.cnf at "
+            "line 1.\n"
+            "mysqld: [ERROR] Fatal error in defaults handling. Program aborted!\n"),
         "Found option without preceding group in config file /etc/my.cnf at line 1");
 }
 
 TEST(AReason, MayHaveNoLevel)
 {
     EXPECT_EQ(
-        reason("mysqld: File '/nowhere/binlog.index' not found (OS errno 2 - No such file or "
-               "directory)\n"
-               "2026-12-26T04:11:13.517392Z 0 [ERROR] [MY-010119] [Server] Aborting\n"),
+        reason(
+            "mysqld: File '/nowhere/binlog.index' not found (OS errno 2 - No such file or "
+            "directory)\n"
+            "2026-12-26T04:11:13.517392Z 0 [ERROR] [MY-010119] [Server] Aborting\n"),
         "File '/nowhere/binlog.index' not found (OS errno 2 - No such file or directory)");
     EXPECT_EQ(
         reason(
@@ -65,8 +71,9 @@ TEST(AReason, MayHaveNoLevel)
             "Fatal error in defaults handling. Program aborted\n"),
         "error: Found option without preceding group in config file: /etc/my.cnf at line: 1");
     EXPECT_EQ(
-        reason("/usr/sbin/mysqld: error while loading shared libraries: libaio.so.1: cannot open "
-               "shared object file\n"),
+        reason(
+            "/usr/sbin/mysqld: error while loading shared libraries: libaio.so.1: cannot open "
+            "shared object file\n"),
         "error while loading shared libraries: libaio.so.1: cannot open shared object file");
 }
 
@@ -114,8 +121,9 @@ std::vector<std::string> files(std::string_view options)
 TEST(TheErrorLog, IsNoFileUnlessAnOptionSaysSo)
 {
     EXPECT_THAT(
-        files("mariadbd would have been started with the following arguments:\n--port=3306 "
-              "--log-error-verbosity=2 \n"),
+        files(
+            "mariadbd would have been started with the following arguments:\n--port=3306 "
+            "--log-error-verbosity=2 \n"),
         IsEmpty());
     EXPECT_THAT(files("--log_error=/a.log --skip-log-error"), IsEmpty());
 }

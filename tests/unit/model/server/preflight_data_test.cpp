@@ -45,9 +45,10 @@ TEST(Data, OlderThanTheLogIsNamedOnBothSidesWithWhatFillsAHost)
 
     EXPECT_THAT(
         data_faults(m2, {m1, s1}),
-        ElementsAre("lacks data of M1 (shop, shop.items, shop.orders and 1 more); replication will "
-                    "not copy this data: run pcs node standby M2 (before \"mmm_config apply\"), "
-                    "and when M1 is the writer, run mmm_clone M2"));
+        ElementsAre(
+            "lacks data of M1 (shop, shop.items, shop.orders and 1 more); replication will "
+            "not copy this data: run pcs node standby M2 (before \"mmm_config apply\"), "
+            "and when M1 is the writer, run mmm_clone M2"));
     EXPECT_THAT(
         data_faults(m1, {m2, s1}),
         ElementsAre(AllOf(

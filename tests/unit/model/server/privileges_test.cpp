@@ -205,10 +205,11 @@ TEST(TheMonitoringAccount, IsMadeOnlyWhenItIsWantedAndMayOnlyLook)
     names.monitor = "mmm_monitor";
     const auto with = *account_statements(series("mariadb-10.11"), names);
     EXPECT_NE(
-        with.find("CREATE USER 'mmm_monitor'@<address of a host> IDENTIFIED BY <password of "
-                  "mmm_monitor> PASSWORD "
-                  "EXPIRE NEVER;\n"
-                  "GRANT SLAVE MONITOR ON *.* TO 'mmm_monitor'@<address of a host>;\n"),
+        with.find(
+            "CREATE USER 'mmm_monitor'@<address of a host> IDENTIFIED BY <password of "
+            "mmm_monitor> PASSWORD "
+            "EXPIRE NEVER;\n"
+            "GRANT SLAVE MONITOR ON *.* TO 'mmm_monitor'@<address of a host>;\n"),
         std::string::npos);
     names.monitor = names.agent;
     EXPECT_FALSE(account_statements(series("mariadb-10.11"), names));

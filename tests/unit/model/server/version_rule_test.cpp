@@ -38,8 +38,9 @@ TEST(AnUnknownVersion, IsNeverFine)
 TEST(TheBannerOfAServer, HasItsVersion)
 {
     EXPECT_EQ(
-        version_in_banner("/usr/sbin/mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu "
-                          "on x86_64 (Debian 12)\n"),
+        version_in_banner(
+            "/usr/sbin/mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu "
+            "on x86_64 (Debian 12)\n"),
         "10.11.19-MariaDB-0+deb12u1");
     EXPECT_EQ(
         version_in_banner("/usr/bin/mysqld  Ver 5.7.20 for Linux on x86_64 (conda-forge)\n"),

@@ -10,9 +10,10 @@ namespace {
 TEST(TheOptionsOfAServer, AreNamedAsItsVariables)
 {
     EXPECT_EQ(
-        by_name(list_options("mysqld would have been started with the following arguments:\n"
-                             "--back-log=1 --loose-x=a b --skip_name_resolve --back_log=2 "
-                             "--plugin-load-add=p --plugin_load_add=q \n")),
+        by_name(list_options(
+            "mysqld would have been started with the following arguments:\n"
+            "--back-log=1 --loose-x=a b --skip_name_resolve --back_log=2 "
+            "--plugin-load-add=p --plugin_load_add=q \n")),
         (ServerOptions{
             {"back_log", "2"},
             {"x", "a b"},

@@ -162,13 +162,14 @@ INSTANTIATE_TEST_SUITE_P(
             "quarantine: s1 received transactions that the writer m2 lacks: 0-1-101..105; its "
             "relay log is kept and replication stays stopped; to see them: mmm_control quarantine "
             "s1\n"},
-        Following{// 0-1-105 is not what m2 has as 0-2-105, although m2 is at a higher number.
-                  "NotTakeAnotherTransactionOfThatNumberForItsOwn",
-                  Host("s1").has("0-1-100").follows("m1").received("0-1-105").connecting(),
-                  Host("m2").has("0-1-104,0-2-110").open(),
-                  "quarantine: s1 received transactions that the writer m2 lacks: 0-1-105; its "
-                  "relay log is kept and replication stays stopped; to see them: mmm_control "
-                  "quarantine s1\n"},
+        Following{
+            // 0-1-105 is not what m2 has as 0-2-105, although m2 is at a higher number.
+            "NotTakeAnotherTransactionOfThatNumberForItsOwn",
+            Host("s1").has("0-1-100").follows("m1").received("0-1-105").connecting(),
+            Host("m2").has("0-1-104,0-2-110").open(),
+            "quarantine: s1 received transactions that the writer m2 lacks: 0-1-105; its "
+            "relay log is kept and replication stays stopped; to see them: mmm_control "
+            "quarantine s1\n"},
         Following{
             "QuarantineASlaveThatWroteItself",
             Host("s1").has("0-1-100,0-11-101").follows("m1"),

@@ -24,8 +24,9 @@ TEST(AKilledProcess, ShowsTheSignalThatWaits)
 TEST(AKilledProcess, IsNoneThatAnotherSignalWaitsFor)
 {
     EXPECT_FALSE(shows_pending_kill(
-        head + std::string("SigPnd:\t0000000000000000\nShdPnd:\t0000000000004000\n"
-                           "SigBlk:\t0000000000000100\nSigIgn:\t0000000000000100\n")));
+        head + std::string(
+                   "SigPnd:\t0000000000000000\nShdPnd:\t0000000000004000\n"
+                   "SigBlk:\t0000000000000100\nSigIgn:\t0000000000000100\n")));
     EXPECT_FALSE(shows_pending_kill(head));
     EXPECT_FALSE(shows_pending_kill(""));
     EXPECT_FALSE(shows_pending_kill("\nShdPnd:"));

@@ -82,11 +82,13 @@ TEST_F(TheCibTools, ChangeItByOnePatch)
     EXPECT_EQ(text("mode"), "700\n");
     EXPECT_THAT(
         text("calls"),
-        MatchesRegex("--original=/tmp/mmm_config.*/old.xml --new=.*/new.xml --no-version\n"
-                     "--patch --xml-file=.*/patch.xml\n"));
+        MatchesRegex(
+            "--original=/tmp/mmm_config.*/old.xml --new=.*/new.xml --no-version\n"
+            "--patch --xml-file=.*/patch.xml\n"));
     const auto first = text("calls").substr(sizeof("--original=") - 1);
-    EXPECT_FALSE(std::filesystem::exists(
-        std::filesystem::path(first.substr(0, first.find(' '))).parent_path()));
+    EXPECT_FALSE(
+        std::filesystem::exists(
+            std::filesystem::path(first.substr(0, first.find(' '))).parent_path()));
 }
 
 TEST_F(TheCibTools, DoNothingWhenNothingDiffers)

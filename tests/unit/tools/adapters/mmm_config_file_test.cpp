@@ -82,10 +82,11 @@ TEST(AFile, IsTakenAsEditorsSaveIt)
         EXPECT_THAT(contents.errors, IsEmpty()) << text;
     }
     EXPECT_THAT(
-        parsed(std::string_view(
-                   "\xFF\xFE"
-                   "d\0e\0",
-                   6))
+        parsed(
+            std::string_view(
+                "\xFF\xFE"
+                "d\0e\0",
+                6))
             .errors,
         ElementsAre("could not read 'f.conf': it is saved as UTF-16; save it as UTF-8"));
 }
@@ -127,9 +128,10 @@ TEST(WhatIsNoPartOfAValue, IsTold)
 
 TEST(Sections, AreUniqueNamedOrEmpty)
 {
-    const auto contents = parsed("<monitor>\n ip 127.0.0.1\n</monitor>\n"
-                                 "<host db-1_x>\nip 10.0.0.1\n</anything>\n"
-                                 "<check mysql/>\n<socket/>\ndebug 0\n");
+    const auto contents = parsed(
+        "<monitor>\n ip 127.0.0.1\n</monitor>\n"
+        "<host db-1_x>\nip 10.0.0.1\n</anything>\n"
+        "<check mysql/>\n<socket/>\ndebug 0\n");
 
     EXPECT_THAT(
         told(contents),
@@ -160,16 +162,18 @@ TEST(AStrayEnd, EndsTheFile)
     EXPECT_THAT(contents.errors, IsEmpty());
     EXPECT_THAT(
         contents.warnings,
-        ElementsAre("what follows line 2 of 'f.conf' is ignored, as MMM did: that line closes a "
-                    "section that was never opened"));
+        ElementsAre(
+            "what follows line 2 of 'f.conf' is ignored, as MMM did: that line closes a "
+            "section that was never opened"));
 }
 
 TEST(ASection, ThatIsNotClosedIsTold)
 {
     EXPECT_THAT(
         parsed("debug 0\n<monitor>\nip 1.2.3.4\n").warnings,
-        ElementsAre("the section that begins on line 2 of 'f.conf' is not closed; the rest of the "
-                    "file was read as part of that section"));
+        ElementsAre(
+            "the section that begins on line 2 of 'f.conf' is not closed; the rest of the "
+            "file was read as part of that section"));
 }
 
 struct Mistake {

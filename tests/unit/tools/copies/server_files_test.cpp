@@ -27,11 +27,12 @@ ServerFiles files_in(std::string_view printed, const LocalServer& server)
 TEST(TheOptionsOfATemporaryServer, AreAllLooseAndKeepTheirValues)
 {
     EXPECT_EQ(
-        loose_option_file(model::list_options(
-            "mysqld would have been started with the following arguments:\n"
-            "--validate_password.length=12 --loose_audit=ON --skip-name-resolve --sql_mode= "
-            "--init_connect=SET @a=\"b#\" -- c \n",
-            {"--server-audit-logging=ON"})),
+        loose_option_file(
+            model::list_options(
+                "mysqld would have been started with the following arguments:\n"
+                "--validate_password.length=12 --loose_audit=ON --skip-name-resolve --sql_mode= "
+                "--init_connect=SET @a=\"b#\" -- c \n",
+                {"--server-audit-logging=ON"})),
         "[mysqld]\nloose-validate_password.length=\"12\"\nloose_audit=\"ON\"\n"
         "loose-skip-name-resolve\nloose-sql_mode=\"\"\n"
         "loose-init_connect=\"SET @a=\\\"b#\\\" -- c\"\nloose-server-audit-logging=\"ON\"\n");
@@ -94,8 +95,9 @@ TEST(AnEmptyServer, HasWhatCannotBeChangedLater)
 {
     EXPECT_THAT(
         options_of_empty_server(
-            model::list_options("--innodb-page-size=8k --loose-rpl_semi_sync_replica_enabled=1 "
-                                "--lower_case_table_names=1 --port=3306")),
+            model::list_options(
+                "--innodb-page-size=8k --loose-rpl_semi_sync_replica_enabled=1 "
+                "--lower_case_table_names=1 --port=3306")),
         ElementsAre("--innodb_page_size=8k", "--lower_case_table_names=1"));
 }
 

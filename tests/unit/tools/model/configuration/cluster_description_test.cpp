@@ -35,14 +35,21 @@ TEST(CommandsOfPcs, FollowItsVersion)
          .agent = "ocf:mmm:vip",
          .clone = "r-clone",
          .clone_meta = {{"promotable", "true"}, {"notify", "true"}}});
-    description.constraints.emplace_back(ColocationSpec{
-        .id = "a", .resource = "w", .with = "r-clone", .with_role = "Promoted", .score = "100"});
-    description.constraints.emplace_back(LocationSpec{
-        .id = "b", .resource = "r", .score = "5", .expressions = {{"state", "eq", "ONLINE"}}});
+    description.constraints.emplace_back(
+        ColocationSpec{
+            .id = "a",
+            .resource = "w",
+            .with = "r-clone",
+            .with_role = "Promoted",
+            .score = "100"});
+    description.constraints.emplace_back(
+        LocationSpec{
+            .id = "b", .resource = "r", .score = "5", .expressions = {{"state", "eq", "ONLINE"}}});
     description.constraints.emplace_back(
         LocationSpec{.id = "c", .resource = "r", .score = "-INFINITY", .node = "n"});
-    description.constraints.emplace_back(LocationSpec{
-        .id = "d", .resource = "r", .score = "5", .expressions = {{"#uname", "eq", "M1"}}});
+    description.constraints.emplace_back(
+        LocationSpec{
+            .id = "d", .resource = "r", .score = "5", .expressions = {{"#uname", "eq", "M1"}}});
 
     EXPECT_EQ(
         pcs_commands(description, pcs_forms("0.11.5\n")),

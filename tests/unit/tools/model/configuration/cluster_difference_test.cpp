@@ -121,16 +121,18 @@ TEST_F(ADifference, ReplacesConstraintsThatContradict)
 {
     std::get<ColocationSpec>(current.constraints[0]).score = "100";
     std::get<OrderingSpec>(current.constraints[1]).symmetrical = true;
-    current.constraints.emplace_back(LocationSpec{
-        .id = "location-reader-clone",
-        .resource = "reader-clone",
-        .score = "-INFINITY",
-        .expressions = {{"mmm-state-mysql", "ne", "ONLINE"}}});
-    current.constraints.emplace_back(LocationSpec{
-        .id = "mmm-hosts-reader-M1",
-        .resource = "reader-clone",
-        .score = "-INFINITY",
-        .node = "M1"});
+    current.constraints.emplace_back(
+        LocationSpec{
+            .id = "location-reader-clone",
+            .resource = "reader-clone",
+            .score = "-INFINITY",
+            .expressions = {{"mmm-state-mysql", "ne", "ONLINE"}}});
+    current.constraints.emplace_back(
+        LocationSpec{
+            .id = "mmm-hosts-reader-M1",
+            .resource = "reader-clone",
+            .score = "-INFINITY",
+            .node = "M1"});
 
     const auto found = difference();
 
@@ -148,14 +150,19 @@ TEST_F(ADifference, ReplacesConstraintsThatContradict)
 
 TEST_F(ADifference, LeavesWhatOthersDid)
 {
-    current.constraints.emplace_back(LocationSpec{
-        .id = "cli-ban-writer-on-M1", .resource = "writer", .score = "-INFINITY", .node = "M1"});
-    current.constraints.emplace_back(LocationSpec{
-        .id = "mmm-manual-mysql",
-        .resource = "mysql-clone",
-        .score = "-INFINITY",
-        .role = "Promoted",
-        .expressions = {{"#uname", "ne", "M1"}}});
+    current.constraints.emplace_back(
+        LocationSpec{
+            .id = "cli-ban-writer-on-M1",
+            .resource = "writer",
+            .score = "-INFINITY",
+            .node = "M1"});
+    current.constraints.emplace_back(
+        LocationSpec{
+            .id = "mmm-manual-mysql",
+            .resource = "mysql-clone",
+            .score = "-INFINITY",
+            .role = "Promoted",
+            .expressions = {{"#uname", "ne", "M1"}}});
     current.constraints.emplace_back(
         LocationSpec{.id = "web-on-M1", .resource = "web", .score = "100", .node = "M1"});
     current.resources.push_back({.id = "power", .agent = "stonith:fence_lab"});

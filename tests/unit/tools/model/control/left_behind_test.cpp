@@ -59,8 +59,9 @@ TEST(AHostOfTheOtherProduct, IsNotToldToUpgrade)
 {
     EXPECT_THAT(
         preview(lossless().versions("10.11.6-MariaDB", "8.0.33", "8.0.33")),
-        HasSubstr("replication between MySQL and MariaDB may stop at any transaction. Next: "
-                  "install the new writer's product and version on M1\n"));
+        HasSubstr(
+            "replication between MySQL and MariaDB may stop at any transaction. Next: "
+            "install the new writer's product and version on M1\n"));
 }
 
 TEST(TheLastMoveOfAnUpgrade, IsAllowedWithTwoHosts)
@@ -117,12 +118,14 @@ TEST(Why, NamesMixedVersionsAndWhomTheNextWriterWouldLeaveBehind)
 
     EXPECT_THAT(
         lines,
-        Contains(HasSubstr("cluster: the servers have different major versions: M1 (MySQL 5.7), M2 "
-                           "(MySQL 8.0), slave1 (version unknown)")));
+        Contains(HasSubstr(
+            "cluster: the servers have different major versions: M1 (MySQL 5.7), M2 "
+            "(MySQL 8.0), slave1 (version unknown)")));
     EXPECT_THAT(
         lines,
-        Contains(HasSubstr("writer: M2 (MySQL 8.0), the failover candidate, is not a supported "
-                           "replication source for M1 (MySQL 5.7):")));
+        Contains(HasSubstr(
+            "writer: M2 (MySQL 8.0), the failover candidate, is not a supported "
+            "replication source for M1 (MySQL 5.7):")));
 }
 
 TEST(Why, NamesTheVersionAsTheCauseOnlyOfAReplicaThatIsOlderThanTheWriter)
@@ -134,9 +137,10 @@ TEST(Why, NamesTheVersionAsTheCauseOnlyOfAReplicaThatIsOlderThanTheWriter)
 
     EXPECT_THAT(
         why(cluster),
-        Contains("slave1: does not replicate, and its MySQL 5.7 cannot replicate from the MySQL "
-                 "8.0 of the writer M1 (error 22). Next: upgrade slave1; replication then resumes "
-                 "where it stopped"));
+        Contains(
+            "slave1: does not replicate, and its MySQL 5.7 cannot replicate from the MySQL "
+            "8.0 of the writer M1 (error 22). Next: upgrade slave1; replication then resumes "
+            "where it stopped"));
     EXPECT_THAT(why(cluster.runs("slave1", "8.0.11")), Each(Not(HasSubstr("upgrade"))));
 }
 

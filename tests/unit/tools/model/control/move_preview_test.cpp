@@ -62,11 +62,12 @@ TEST(APreview, ObjectsToWorkThatIsOlderThanTheGraceOfADemotion)
     EXPECT_THAT(
         find_objections(AMoveSituation().blocked(Kind::statement, seconds(3)).now), IsEmpty());
     EXPECT_THAT(
-        find_objections(AMoveSituation()
-                            .blocked(Kind::statement, seconds(4), "ALTER TABLE t ADD b INT")
-                            .blocked(Kind::transaction, seconds(35), "")
-                            .blocked(Kind::table_lock, seconds(9), "")
-                            .now),
+        find_objections(
+            AMoveSituation()
+                .blocked(Kind::statement, seconds(4), "ALTER TABLE t ADD b INT")
+                .blocked(Kind::transaction, seconds(35), "")
+                .blocked(Kind::table_lock, seconds(9), "")
+                .now),
         ElementsAre(
             "on M1 session 42 of app has been running a statement for 4 s: ALTER TABLE t ADD b INT",
             "on M1 session 42 of app has had a transaction with changes open for 35 s",
@@ -80,9 +81,10 @@ TEST(APreview, ShowsYoungWorkWithoutObjecting)
 
     EXPECT_THAT(
         text,
-        HasSubstr("client sessions on M1, killed if they do not finish in time (statements and "
-                  "locks 3 s, transactions 500 ms):\n  session 42 of app has had a transaction "
-                  "with changes open for 1 s: UPDATE t SET a=1\n"));
+        HasSubstr(
+            "client sessions on M1, killed if they do not finish in time (statements and "
+            "locks 3 s, transactions 500 ms):\n  session 42 of app has had a transaction "
+            "with changes open for 1 s: UPDATE t SET a=1\n"));
     EXPECT_THAT(text, HasSubstr("nothing prevents the switchover"));
 }
 

@@ -115,8 +115,9 @@ TEST_F(WithoutAddresses, AResourceThatFailsToStartIsTold)
     EXPECT_EQ(progress(move).state, MoveProgress::State::failed);
     EXPECT_THAT(
         why(),
-        Contains(HasSubstr("M2 is promoted, and its resource front runs on no host: start failed "
-                           "on M2: no route")));
+        Contains(HasSubstr(
+            "M2 is promoted, and its resource front runs on no host: start failed "
+            "on M2: no route")));
 }
 
 TEST_F(WithoutAddresses, AResourceThatRunsDoesNotHideAnAddressThatIsAway)

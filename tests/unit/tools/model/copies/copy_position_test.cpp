@@ -26,9 +26,9 @@ TEST(ThePositionOfACopy, IsReadWithoutGtid)
 
 TEST(ThePositionOfACopy, MayHaveALineForEachServer)
 {
-    const auto position =
-        parse_binlog_info("binlog.000002\t198\t46b02d70-faa7-11f1-8055-02fc00000001:1-4,\n"
-                          "56b02d70-faa7-11f1-8055-02fc00000001:1-9\n");
+    const auto position = parse_binlog_info(
+        "binlog.000002\t198\t46b02d70-faa7-11f1-8055-02fc00000001:1-4,\n"
+        "56b02d70-faa7-11f1-8055-02fc00000001:1-9\n");
     ASSERT_TRUE(position);
     EXPECT_EQ(
         position->transactions.to_text(),

@@ -78,18 +78,20 @@ TEST(AnExplanation, NamesSettingsThatTheConfigurationLacks)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("cluster: while a host is under load, Pacemaker runs only one action at a time in "
-                 "the whole cluster, which slows a failover (load-threshold is not set; its "
-                 "default is 80 %). Next: pcs property set load-threshold=0%"));
+        Contains(
+            "cluster: while a host is under load, Pacemaker runs only one action at a time in "
+            "the whole cluster, which slows a failover (load-threshold is not set; its "
+            "default is 80 %). Next: pcs property set load-threshold=0%"));
 }
 
 TEST(AnExplanation, OfOneHostSaysWhyItIsNotTheWriter)
 {
     EXPECT_THAT(
         explained(a_fenced_cluster().view, "M2"),
-        Contains("M2: may be promoted (score 500: it replicates and is not behind), but M1 is the "
-                 "writer and keeps the role while it is healthy. Next: mmm_control switchover M2 "
-                 "makes it the writer"));
+        Contains(
+            "M2: may be promoted (score 500: it replicates and is not behind), but M1 is the "
+            "writer and keeps the role while it is healthy. Next: mmm_control switchover M2 "
+            "makes it the writer"));
 }
 
 TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
@@ -102,15 +104,17 @@ TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
 
     EXPECT_THAT(
         lines,
-        Contains("writer: no host is promoted, and no host can be promoted. Next: find the cause "
-                 "with crm_mon -1 and in the log of M1"));
+        Contains(
+            "writer: no host is promoted, and no host can be promoted. Next: find the cause "
+            "with crm_mon -1 and in the log of M1"));
     EXPECT_THAT(
         lines,
-        Contains("M2: promote failed at T1763719300: could not promote: 3 are missing; Pacemaker "
-                 "does not start the database on this host until T1763719600 "
-                 "(migration-threshold=1, failure-timeout=5min). Next: fix the cause, then pcs "
-                 "resource cleanup mysql node=M2; or accept the loss of any transactions that the "
-                 "host lacks: mmm_control promote --accept-loss M2"));
+        Contains(
+            "M2: promote failed at T1763719300: could not promote: 3 are missing; Pacemaker "
+            "does not start the database on this host until T1763719600 "
+            "(migration-threshold=1, failure-timeout=5min). Next: fix the cause, then pcs "
+            "resource cleanup mysql node=M2; or accept the loss of any transactions that the "
+            "host lacks: mmm_control promote --accept-loss M2"));
 }
 
 TEST(AnExplanation, OffersNoLossWhileThereIsAWriter)
@@ -131,9 +135,10 @@ TEST(AnExplanation, SaysWhenABarEndsOnlyByHand)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("M2: start failed at T1763719300: no space left; Pacemaker does not start the "
-                 "database on this host until the failure is cleaned up (migration-threshold=1). "
-                 "Next: fix the cause, then pcs resource cleanup mysql node=M2"));
+        Contains(
+            "M2: start failed at T1763719300: no space left; Pacemaker does not start the "
+            "database on this host until the failure is cleaned up (migration-threshold=1). "
+            "Next: fix the cause, then pcs resource cleanup mysql node=M2"));
 }
 
 TEST(AnExplanation, TellsHowToLeaveAMode)
@@ -147,15 +152,17 @@ TEST(AnExplanation, TellsHowToLeaveAMode)
          .promoted_only = true});
     EXPECT_THAT(
         explained(manual.view),
-        Contains("M2: the cluster is in MANUAL mode, in which M1 stays the writer. Next: "
-                 "mmm_control set_active, or mmm_control move_role writer M2"));
+        Contains(
+            "M2: the cluster is in MANUAL mode, in which M1 stays the writer. Next: "
+            "mmm_control set_active, or mmm_control move_role writer M2"));
 
     auto passive = a_fenced_cluster();
     passive.managed(false);
     EXPECT_THAT(
         explained(passive.view),
-        Contains("cluster: PASSIVE: the database and its roles are unmanaged, so the cluster does "
-                 "not start, stop or move them. Next: mmm_control set_active"));
+        Contains(
+            "cluster: PASSIVE: the database and its roles are unmanaged, so the cluster does "
+            "not start, stop or move them. Next: mmm_control set_active"));
 }
 
 TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
@@ -174,8 +181,9 @@ TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
          .promoted_only = true});
     EXPECT_THAT(
         explained(banned.view),
-        Contains("M2: the constraint cli-ban-mysql-clone-on-M2 forbids its promotion, left over "
-                 "from a ban or a move. Next: pcs resource clear mysql-clone M2"));
+        Contains(
+            "M2: the constraint cli-ban-mysql-clone-on-M2 forbids its promotion, left over "
+            "from a ban or a move. Next: pcs resource clear mysql-clone M2"));
 
     auto preferred = a_fenced_cluster();
     preferred.view.configuration.locations.push_back(
@@ -194,8 +202,9 @@ TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
     disabled.view.configuration.resources.front().meta["target-role"] = "Unpromoted";
     EXPECT_THAT(
         explained(disabled.view),
-        Contains("cluster: the database is configured not to be promoted (target-role=Unpromoted). "
-                 "Next: pcs resource enable mysql-clone"));
+        Contains(
+            "cluster: the database is configured not to be promoted (target-role=Unpromoted). "
+            "Next: pcs resource enable mysql-clone"));
 }
 
 /// As mmm_config makes it of MMM's "prefer M1".
@@ -245,8 +254,9 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     failed.node("slave1").attributes["mmm-reason-mysql"] = "error 1062";
     EXPECT_THAT(
         explained(failed.view),
-        Contains("slave1: its state is REPLICATION_FAIL (error 1062). Next: SHOW SLAVE STATUS on "
-                 "slave1 names the cause"));
+        Contains(
+            "slave1: its state is REPLICATION_FAIL (error 1062). Next: SHOW SLAVE STATUS on "
+            "slave1 names the cause"));
 
     auto quarantined = a_fenced_cluster();
     quarantined.says("slave1", "AWAITING_RECOVERY");
@@ -272,8 +282,9 @@ TEST(AFirstGlance, ShowsWhatNobodyMayMiss)
     without_writer(cluster).instance("reader", 2).nodes.clear();
     EXPECT_THAT(
         shown_warnings(cluster.view),
-        ElementsAre("no host has reader(192.168.0.73), writer(192.168.0.70); \"mmm_control why\" "
-                    "shows the cause"));
+        ElementsAre(
+            "no host has reader(192.168.0.73), writer(192.168.0.70); \"mmm_control why\" "
+            "shows the cause"));
     EXPECT_THAT(
         shown_warnings(ACluster().view),
         ElementsAre(StartsWith("no fencing device is configured, and nothing starts without one")));
@@ -323,8 +334,9 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
     broken.instance("power").role = InstanceRole::stopped;
     EXPECT_THAT(
         explained(broken.view),
-        Contains("cluster: the fencing device power does not run. Next: find the cause with "
-                 "crm_mon -1, then pcs stonith cleanup power"));
+        Contains(
+            "cluster: the fencing device power does not run. Next: find the cause with "
+            "crm_mon -1, then pcs stonith cleanup power"));
 
     auto failing = a_fenced_cluster();
     failing.node("M1").unclean = true;
@@ -347,9 +359,10 @@ TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("writer: M1 is promoted, and the address of the role writer is on no host: start "
-                 "failed on M1: the address is in use. Next: "
-                 "fix the cause, then pcs resource cleanup writer"));
+        Contains(
+            "writer: M1 is promoted, and the address of the role writer is on no host: start "
+            "failed on M1: the address is in use. Next: "
+            "fix the cause, then pcs resource cleanup writer"));
 }
 
 TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
@@ -363,8 +376,9 @@ TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
 
     EXPECT_THAT(
         lines,
-        Contains("slave1: its state is REPLICATION_DELAY (more than 60 s behind its source). Next: "
-                 "wait until it has caught up: mmm_control checks slave1"));
+        Contains(
+            "slave1: its state is REPLICATION_DELAY (more than 60 s behind its source). Next: "
+            "wait until it has caught up: mmm_control checks slave1"));
     EXPECT_THAT(
         lines,
         Contains(
@@ -397,8 +411,9 @@ TEST(AHostThatIsBusy, TellsSinceWhenAndHowFarItIs)
     cluster.node("M2").attributes["mmm-progress-mysql"] = progress.to_text();
     EXPECT_THAT(
         explained(cluster.view, "M2"),
-        Contains("M2: cannot be promoted yet; since T100 it is applying its relay log: 3 "
-                 "transactions up to 0-1-500 are left. Next: wait"));
+        Contains(
+            "M2: cannot be promoted yet; since T100 it is applying its relay log: 3 "
+            "transactions up to 0-1-500 are left. Next: wait"));
     progress.work = HostProgress::Work::starting;
     cluster.node("M2").attributes["mmm-progress-mysql"] = progress.to_text();
     EXPECT_THAT(

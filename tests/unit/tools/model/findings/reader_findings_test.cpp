@@ -40,12 +40,14 @@ TEST(Readers, AtReplicasThatAreNotWellAreToldWhileNobodyIsOnline)
 
     EXPECT_THAT(
         lines,
-        Contains("readers: M2 has addresses of the role reader although its state is "
-                 "REPLICATION_FAIL, because no host is ONLINE"));
+        Contains(
+            "readers: M2 has addresses of the role reader although its state is "
+            "REPLICATION_FAIL, because no host is ONLINE"));
     EXPECT_THAT(
         lines,
-        Contains("readers: slave1 has addresses of the role reader although its state is "
-                 "REPLICATION_DELAY, because no host is ONLINE"));
+        Contains(
+            "readers: slave1 has addresses of the role reader although its state is "
+            "REPLICATION_DELAY, because no host is ONLINE"));
 }
 
 TEST(Readers, AtAReplicaThatIsNotWellAreAboutToMoveWhenSomebodyIsOnline)
@@ -55,8 +57,9 @@ TEST(Readers, AtAReplicaThatIsNotWellAreAboutToMoveWhenSomebodyIsOnline)
 
     EXPECT_THAT(
         findings(cluster),
-        ElementsAre("readers: slave1 has addresses of the role reader although its state is "
-                    "REPLICATION_FAIL; the addresses are being moved"));
+        ElementsAre(
+            "readers: slave1 has addresses of the role reader although its state is "
+            "REPLICATION_FAIL; the addresses are being moved"));
 }
 
 TEST(Readers, OfAHostThatWasSetOfflineComeBackWhenItIsSetOnline)

@@ -143,8 +143,9 @@ TEST(AnAddress, IsTriedAgainAndCountsForNoFencingDelay)
 TEST(ADefault, NeedsNoParameter)
 {
     EXPECT_EQ(
-        parameters("check default max_backlog 60\ncheck mysql timeout 2\nhost default mysql_port "
-                   "3306\nmonitor mode active\nmonitor flap_count 3\n")
+        parameters(
+            "check default max_backlog 60\ncheck mysql timeout 2\nhost default mysql_port "
+            "3306\nmonitor mode active\nmonitor flap_count 3\n")
             .size(),
         3);
 }
@@ -165,8 +166,9 @@ TEST(APreferredWriter, GetsAScoreBetweenThoseOfHostsThatFollowAndOthers)
 {
     EXPECT_THAT(
         constraints(plan("role writer prefer M2\n")),
-        Contains("mmm-prefer-writer: Promoted mysql-clone 550 where #uname eq M2 and "
-                 "mmm-state-mysql eq ONLINE"));
+        Contains(
+            "mmm-prefer-writer: Promoted mysql-clone 550 where #uname eq M2 and "
+            "mmm-state-mysql eq ONLINE"));
     constexpr int worst_rank = 15;
     EXPECT_GT(score::following - worst_rank + preference, score::writer);
     for (const int other : {score::unattached, score::detached, score::behind}) {
@@ -176,8 +178,9 @@ TEST(APreferredWriter, GetsAScoreBetweenThoseOfHostsThatFollowAndOthers)
 
 TEST(AnExclusiveRole, StaysUntilItsHostIsNotFitAndHasAPreferredOne)
 {
-    const auto made = plan("role batch mode exclusive\nrole batch hosts M1, slave1\n"
-                           "role batch ips 192.168.0.80, 192.168.0.81\nrole batch prefer slave1\n");
+    const auto made = plan(
+        "role batch mode exclusive\nrole batch hosts M1, slave1\n"
+        "role batch ips 192.168.0.80, 192.168.0.81\nrole batch prefer slave1\n");
 
     EXPECT_THAT(
         resource(made, "batch").parameters, ElementsAre(Pair("ip", "192.168.0.80 192.168.0.81")));
@@ -362,9 +365,9 @@ TEST(TheAccounts, AreThoseOfAllHosts)
 
 TEST(OneAccount, MayServeBoth)
 {
-    const auto both =
-        mmm_accounts(mmm_config("host a agent_user u\nhost a agent_password p\n"
-                                "host a replication_user u\nhost a replication_password p\n"));
+    const auto both = mmm_accounts(mmm_config(
+        "host a agent_user u\nhost a agent_password p\n"
+        "host a replication_user u\nhost a replication_password p\n"));
 
     EXPECT_THAT(both.errors, IsEmpty());
     EXPECT_EQ(both.accounts.size(), 1);
@@ -379,8 +382,9 @@ TEST(Passwords, ThatAreMissingOrDifferAreTold)
             "host \"a\" has no replication_user or no replication_password"));
     EXPECT_THAT(
         mmm_accounts(mmm_config(cat(whole_mmm, "host M2 agent_password other\n"))).errors,
-        ElementsAre("host \"M2\" has a different agent_user or agent_password than the hosts "
-                    "before it; mmm-ha needs the same on all hosts"));
+        ElementsAre(
+            "host \"M2\" has a different agent_user or agent_password than the hosts "
+            "before it; mmm-ha needs the same on all hosts"));
     EXPECT_THAT(
         mmm_accounts(mmm_config(cat(whole_mmm, "host default replication_user mmm_agent\n")))
             .errors,

@@ -58,8 +58,9 @@ TEST(Values, OfLaterLinesWin)
 
 TEST(ATemplate, CompletesTheOthersWhereverItStands)
 {
-    const auto config = mmm_config("host a mysql_port 1\nhost b\nhost default mysql_port 2\n"
-                                   "check default timeout 9\ncheck ping timeout 3\n");
+    const auto config = mmm_config(
+        "host a mysql_port 1\nhost b\nhost default mysql_port 2\n"
+        "check default timeout 9\ncheck ping timeout 3\n");
 
     EXPECT_EQ(config.hosts.size(), 2);
     EXPECT_EQ(config.host("default"), nullptr);
@@ -210,8 +211,9 @@ TEST(TheAgentsSampleFile, NamesAHostThatNobodyNeeds)
     EXPECT_THAT(found.errors, IsEmpty());
     EXPECT_THAT(
         found.warnings,
-        ElementsAre("Config entry 'this' has invalid value 'db1' allowed values are: 'M1', 'M2', "
-                    "'slave1'"));
+        ElementsAre(
+            "Config entry 'this' has invalid value 'db1' allowed values are: 'M1', 'M2', "
+            "'slave1'"));
 }
 
 TEST(AFinding, TellsFileAndLine)
@@ -225,18 +227,21 @@ TEST(AFinding, TellsFileAndLine)
 
     EXPECT_THAT(
         mmm_refusals(lines, config, 0).errors,
-        ElementsAre("Config entry 'host->M1->mode' has invalid value 'both' allowed values are: "
-                    "'master', 'slave' (in 'mmm_common.conf' on line 11)"));
+        ElementsAre(
+            "Config entry 'host->M1->mode' has invalid value 'both' allowed values are: "
+            "'master', 'slave' (in 'mmm_common.conf' on line 11)"));
     EXPECT_THAT(
         mmm_faults(config),
-        ElementsAre("Config entry 'host->M1->ip': '10.0.0.999' is not an IP address (in "
-                    "'mmm_common.conf' on line 12)"));
+        ElementsAre(
+            "Config entry 'host->M1->ip': '10.0.0.999' is not an IP address (in "
+            "'mmm_common.conf' on line 12)"));
 }
 
 TEST(Names, BecomeAddresses)
 {
-    auto config = mmm_config("host M1 ip db1.example\nhost M2 ip 10.0.0.2\n"
-                             "monitor ping_ips M2, gateway, 10.0.0.9, nobody\n");
+    auto config = mmm_config(
+        "host M1 ip db1.example\nhost M2 ip 10.0.0.2\n"
+        "monitor ping_ips M2, gateway, 10.0.0.9, nobody\n");
     Lines asked;
 
     resolve_names(config, [&](const std::string& name) {
@@ -385,8 +390,9 @@ TEST(TwoPrograms, MayNotContradictEachOther)
     const auto config = merge_mmm_configs(
         {{"mmm_mon.conf", mmm_config("host a ip 10.0.0.1\nhost a agent_password x\n")},
          {"mmm_agent.conf",
-          mmm_config("top this a\nhost a ip 10.0.0.2\nhost a agent_password y\n"
-                     "host b ip 10.0.0.3\nhost a agent_user u\n")}},
+          mmm_config(
+              "top this a\nhost a ip 10.0.0.2\nhost a agent_password y\n"
+              "host b ip 10.0.0.3\nhost a agent_user u\n")}},
         faults);
 
     EXPECT_EQ(config.host("a")->text("ip"), "10.0.0.1");

@@ -47,8 +47,9 @@ TEST(Metrics, HaveHelpAndTypeOnceAndOnlyWithSamples)
     const auto text = metrics_of(ACluster());
     EXPECT_THAT(
         text,
-        HasSubstr("# TYPE mmm_writer_moves_total counter\n"
-                  "mmm_writer_moves_total{resource=\"mysql\"} 3\n"));
+        HasSubstr(
+            "# TYPE mmm_writer_moves_total counter\n"
+            "mmm_writer_moves_total{resource=\"mysql\"} 3\n"));
     EXPECT_EQ(text.find("# TYPE mmm_check_ok "), text.rfind("# TYPE mmm_check_ok "));
     EXPECT_THAT(text, Not(HasSubstr("mmm_server_read_only")));
 }

@@ -11,9 +11,10 @@ namespace {
 TEST(ASecret, IsLearntFromEachKindOfConfiguration)
 {
     EXPECT_THAT(
-        secrets_in("[a]\npassword = \"one two\"\n  agent_password   three # old\n# passwd=four\n"
-                   "default_password_lifetime = 0\ntoken: 1000\nreport_password = *****\n"
-                   "  <nvpair id=\"x\" name=\"password\" value=\"a&amp;b\"/>\n"),
+        secrets_in(
+            "[a]\npassword = \"one two\"\n  agent_password   three # old\n# passwd=four\n"
+            "default_password_lifetime = 0\ntoken: 1000\nreport_password = *****\n"
+            "  <nvpair id=\"x\" name=\"password\" value=\"a&amp;b\"/>\n"),
         testing::UnorderedElementsAre("one two", "three", "three # old", "four", "a&b", "a&amp;b"));
 }
 

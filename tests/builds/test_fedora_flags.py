@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""All programs, compiled by the newest GCC with Fedora's hardening flags, against Oracle's libmysqlclient."""
+"""All programs, compiled with Fedora's hardening flags, against Oracle's libmysqlclient."""
 import os
 import pathlib
 import shutil
@@ -13,21 +13,17 @@ from mmmlab.fetch_conda import CondaServer
 from other_build import fail_over, run
 from support.stage import REPOSITORY
 
-GCC = "16.2"  # conda-forge's newest; a number, so that a commit is always tested by the same compiler
 CLIENT = "8.0.33"
 # Those of redhat-rpm-config, with what its spec files for GCC stand for. Without link-time optimisation and -g.
 FEDORA_CXXFLAGS = ("-O2 -fexceptions -pipe -Wall -Werror=format-security -Wp,-U_FORTIFY_SOURCE,-D_FORTIFY_SOURCE=3 "
                    "-Wp,-D_GLIBCXX_ASSERTIONS -fPIE -fstack-protector-strong -fasynchronous-unwind-tables "
                    "-fstack-clash-protection -fcf-protection -fno-omit-frame-pointer")
 FEDORA_LDFLAGS = "-pie -Wl,-z,relro -Wl,--as-needed -Wl,-z,now"
-# conda-forge's compiler knows only its own C library, and not where Debian keeps the files of an architecture.
-DEBIAN = "--sysroot=/ -idirafter /usr/include/x86_64-linux-gnu -B/usr/lib/x86_64-linux-gnu"
-DEBIAN_LDFLAGS = "-static-libstdc++ -static-libgcc -Wl,-rpath-link,/usr/lib/x86_64-linux-gnu"
-BUILD = pathlib.Path(REPOSITORY, "build", f"gcc-{GCC}")
-STAGE = pathlib.Path(REPOSITORY, "build", f"stage-gcc-{GCC}")
+BUILD = pathlib.Path(REPOSITORY, "build", "fedora-flags")
+STAGE = pathlib.Path(REPOSITORY, "build", "stage-fedora-flags")
 
 pytestmark = pytest.mark.skipif(not shutil.which("micromamba"),
-                                reason="GCC and libmysqlclient come from conda-forge, and micromamba is not installed")
+                                reason="libmysqlclient comes from conda-forge, and micromamba is not installed")
 
 
 def from_conda_forge(package, version):
@@ -48,11 +44,9 @@ def client_library():
 
 
 def test_compiles_the_programs_and_they_fail_over(monkeypatch):
-    compiler = from_conda_forge("gxx_impl_linux-64", GCC) / "bin/x86_64-conda-linux-gnu-g++"
     client = client_library()
     run("cmake", "-S", REPOSITORY, "-B", BUILD, "-G", "Ninja", "-DBUILD_TESTING=OFF", "-DMMM_MYSQL_CLIENT=mysqlclient",
-        f"-DCMAKE_CXX_COMPILER={compiler}", f"-DCMAKE_CXX_FLAGS={FEDORA_CXXFLAGS} {DEBIAN}",
-        f"-DCMAKE_EXE_LINKER_FLAGS={FEDORA_LDFLAGS} {DEBIAN_LDFLAGS}", PKG_CONFIG_PATH=client)
+        f"-DCMAKE_CXX_FLAGS={FEDORA_CXXFLAGS}", f"-DCMAKE_EXE_LINKER_FLAGS={FEDORA_LDFLAGS}", PKG_CONFIG_PATH=client)
     run("cmake", "--build", BUILD, "--parallel", str(os.cpu_count()), "--", "-k0")
     shutil.rmtree(STAGE, ignore_errors=True)
     run("cmake", "--install", BUILD, DESTDIR=STAGE)
