@@ -12,7 +12,7 @@ mmm_control - show and move the roles of a MySQL master-master cluster
 # DESCRIPTION
 
 *mmm_control* has the commands of MySQL-MMM's program of that name, and more commands. Its output is MMM's, except as
-docs/differences-from-mmm.md lists. Like MMM, it calls the primary the _writer_. It works on
+docs/migration.md lists. Like MMM, it calls the primary the _writer_. It works on
 every node of a Pacemaker cluster that runs the resource agents *ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps no state:
 it reads the cluster's configuration and status, and acts through Pacemaker.
 

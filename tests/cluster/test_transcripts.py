@@ -23,7 +23,7 @@ class TheExpectations(unittest.TestCase):
         self.assertEqual(used, set(transcripts.differences()))
 
     def test_are_told_in_the_documentation_as_well(self):
-        with open(os.path.join(REPOSITORY, "docs", "differences-from-mmm.md"), encoding="utf-8") as file:
+        with open(os.path.join(REPOSITORY, "docs", "migration.md"), encoding="utf-8") as file:
             told = file.read()
         for name, (what, why) in transcripts.differences().items():
             self.assertIn(f"| {name} | {what} | {why} |\n", told)
