@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The server variables that bear on replication, semi-sync, the logs, durability, read-only, logins
-// and the defaults of a session. The preflight, the monitor and docs/server-variables.md come from
+// and the defaults of a session. The preflight, the monitor and docs/reference.md come from
 // this table; tests/component/dialects/test_variables.py fails when a server has one more. Pure.
 #pragma once
 

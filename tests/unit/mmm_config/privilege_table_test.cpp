@@ -34,7 +34,7 @@ TEST(TheDocuments, HaveTheTablesOfTheProgram)
     // The manual leaves the last table, of the harmless variables, to the command.
     const auto variables = model::variable_table_text();
     EXPECT_EQ(
-        documented("/server-variables.md", "mmm_config variables"),
+        documented("/reference.md", "mmm_config variables"),
         variables.substr(0, variables.find("\n## Harmless")));
 }
 
