@@ -15,7 +15,7 @@ using mmm::cat;
 
 namespace {
 
-/// A writer that is lost sooner may have had no time to tell of itself (docs/mmm_control.md).
+/// A writer that is lost sooner may have had no time to tell of itself (man mmm_control).
 constexpr Time time_to_tell = 10 * second;
 
 /// By the number, since clocks differ; none when no such writer has opened.

@@ -102,7 +102,7 @@ constexpr std::array own_meanings{
     Meaning{
         model::MmmSection::role,
         "prefer",
-        "the role's [preferred host](mmm_control.md#a-preferred-host)"}};
+        "the role's [preferred host](mysql.md#a-preferred-host)"}};
 
 /// The default and the meaning. Where a directive becomes a parameter, these are usually the
 /// agent's, and not MMM's.
