@@ -45,7 +45,7 @@ constexpr std::array table{
         .name = "this",
         .required_by = mmm_agent | mmm_tools,
         .refers_to = Section::host,
-        .here = "the name of the cluster node",
+        .here = "this host's node name, if that is not its host name",
         .taken_over = true},
     MmmDirective{
         .section = Section::top,
@@ -349,7 +349,7 @@ constexpr std::array table{
         .name = "ip",
         .type = address,
         .required_by = mc,
-        .here = "no monitor host: mmm_control works on every node of the cluster",
+        .here = "no effect: there is no monitor host, and mmm_control works on every node",
         .taken_over = true},
     MmmDirective{
         .section = Section::monitor,
@@ -459,7 +459,7 @@ constexpr std::array table{
         .section = Section::host,
         .name = "peer",
         .refers_to = Section::host,
-        .here = "every master replicates from the writer",
+        .here = "no effect: every master replicates from the writer",
         .taken_over = true},
     MmmDirective{
         .section = Section::host, .name = "pid_path", .required_by = mmm_agent, .here = no_daemons},
