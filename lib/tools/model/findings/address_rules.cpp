@@ -177,8 +177,8 @@ std::vector<Rule> address_rules()
         {"address_down",
          warning,
          check_addresses,
-         "An address is on no host or on two, or fails for a host that tries it"},
-        {"reader_missing", advice, check_readers, "A healthy host has no reader address"},
+         "A VIP is on no host or on two, or fails for a host that tries it"},
+        {"reader_missing", advice, check_readers, "A healthy host has no reader VIP"},
         {"bystander", note, check_bystander},
         {"readers", note, check_all_served},
     };

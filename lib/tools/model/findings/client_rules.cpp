@@ -146,7 +146,7 @@ std::vector<Rule> reach_rules()
         {"writer_unreachable",
          critical,
          check_writer_reached,
-         "No other host can connect to the writer's server"},
+         "No other host can connect to the primary's server"},
     };
 }
 
@@ -157,11 +157,11 @@ std::vector<Rule> client_rules()
         {"clients_held_back",
          critical,
          check_hold,
-         "A MariaDB writer holds clients back until a lost node is fenced"},
+         "A MariaDB primary blocks its clients until a lost node is fenced"},
         {"connections_exhausted",
          critical,
          check_writer_has_room,
-         "The writer refuses clients with \"Too many connections\""},
+         "The primary refuses clients with \"Too many connections\""},
         {"connections_scarce",
          warning,
          check_connections,
@@ -182,7 +182,7 @@ std::vector<Rule> client_rules()
          warning,
          check_state_files,
          "A host cannot write to `/var/lib/mmm-ha`, and so does not acknowledge commits"},
-        {"host_stalls", advice, check_stalls, "A host stood still for nearly as long as it may"},
+        {"host_stalls", advice, check_stalls, "A host has stalled for nearly as long as it may"},
     };
 }
 

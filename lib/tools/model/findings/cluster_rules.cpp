@@ -384,7 +384,7 @@ std::vector<Rule> cluster_rules()
     return {
         {"cluster_unreadable", unknown, check_readable, "Pacemaker does not answer on this node"},
         {"servers_not_queried", unknown, check_queries, "No account for the servers could be read"},
-        {"votes_unknown", unknown, check_votes_known, "Corosync does not tell its votes"},
+        {"votes_unknown", unknown, check_votes_known, "Corosync does not report its votes"},
         {"no_quorum",
          critical,
          check_quorum,
@@ -400,14 +400,17 @@ std::vector<Rule> cluster_rules()
         {"fencing_unknown",
          unknown,
          check_fencing_known,
-         "A device does not tell which hosts it can fence"},
+         "A device does not report which hosts it can fence"},
         {"passive", warning, check_passive, "The cluster was told to change nothing"},
-        {"database_disabled", warning, check_disabled, "The cluster was told to have no writer"},
+        {"database_disabled", warning, check_disabled, "The cluster was told to have no primary"},
         {"resource_blocked", warning, check_blocked, "A failed action waits for an operator"},
         {"setting_missing", advice, check_cib_settings, "Pacemaker lacks a documented setting"},
         {"alert_outdated", advice, check_alerts, "Some traps and hooks would never be sent"},
         {"mixed_versions", advice, check_versions, "The servers have different major versions"},
-        {"continue_not_in_force", advice, check_continue, "A node has not confirmed `continue`"},
+        {"continue_not_in_force",
+         advice,
+         check_continue,
+         "`without_replica=continue` is not in effect, so commits would wait for a replica"},
     };
 }
 

@@ -256,7 +256,7 @@ std::vector<Rule> data_rules()
          advice,
          check_events,
          "It is unknown whether some [scheduled events](mysql.md#scheduled-events) should run"},
-        {"backup_failing", advice, check_backups, "`mmm_backup` has only failed on this node"},
+        {"backup_failing", advice, check_backups, "No backup on this node has ever succeeded"},
         {"backup_behind",
          advice,
          check_age_of_backups,

@@ -515,7 +515,7 @@ std::vector<Rule> writer_rules()
 {
     using enum Weight;
     return {
-        {"one_copy", warning, check_one_copy, "The last writer has commits that no replica has"},
+        {"one_copy", warning, check_one_copy, "The last primary has commits that no replica has"},
         {"standby_unusable",
          warning,
          check_standby,
@@ -525,23 +525,23 @@ std::vector<Rule> writer_rules()
         {"writer_lost",
          critical,
          check_writer_present,
-         "The writer has dropped out of the cluster"},
+         "The primary has dropped out of the cluster"},
         {"commits_wait",
          critical,
          check_commits,
          "Commits wait for a replica, a lock, a large transaction or the disk, or hang in the "
          "server"},
-        {"writer_read_only", critical, check_writable, "The writer's server refuses writes"},
+        {"writer_read_only", critical, check_writable, "The primary's server refuses writes"},
         {"writer_address",
          critical,
          check_writers_addresses,
-         "The writer's address is misplaced, is on two machines, or serves no new client"},
-        {"writer_trouble", warning, check_writers_report, "The writer reports another problem"},
+         "The writer VIP is misplaced, is on two machines, or serves no new client"},
+        {"writer_trouble", warning, check_writers_report, "The primary reports another problem"},
         {"failover", note, check_failover},
         {"failover_stops",
          warning,
          check_failover_stops,
-         "Writes would not go on without the writer"},
+         "Writes would not go on without the primary"},
         {"failover_loses", warning, check_failover_loses, "A failover could lose committed writes"},
         {"failover_slow",
          warning,
@@ -554,7 +554,7 @@ std::vector<Rule> writer_rules()
         {"replica_too_old",
          advice,
          check_followers,
-         "A host cannot follow this or the next writer"},
+         "A host cannot follow this or the next primary"},
         {"move_not_cleared", advice, check_preferences, "A move has left its constraint behind"},
     };
 }
