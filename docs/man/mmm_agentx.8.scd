@@ -11,7 +11,7 @@ mmm_agentx - serves MMM-HA-MIB as a subagent of snmpd
 # DESCRIPTION
 
 *mmm_agentx* runs in the foreground, one per node, and answers snmpd's requests for MMM-HA-MIB: the cluster, its hosts,
-roles, checks, replication and moves of the writer, as this node sees them. It reads the cluster only on request, when its
+roles, checks, replication and changes of the primary, as this node sees them. It reads the cluster only on request, when its
 data is older than _--max-age_. All values of a request come from one snapshot.
 
 It needs the group *haclient*, whose members may query Pacemaker, and access to snmpd's AgentX socket.

@@ -19,17 +19,17 @@ changed. It sends the notifications of MMM-HA-MIB, as traps or informs of SNMP v
 |  _mmmHostStateChanged_
 :  a host published another state, or was lost
 |  _mmmWriterMoved_
-:  a host became the writer and is writable
+:  a host became the primary and is writable
 |  _mmmCheckFailed_, _mmmCheckRecovered_
 :  a check of a host failed, or passed again
 |  _mmmHostQuarantinedNow_
-:  a host holds transactions that the writer lacks
+:  a host holds transactions that the primary lacks
 |  _mmmMoveRefused_
 :  the promotion of a host was refused or has failed
 |  _mmmCommitsWaiting_, _mmmCommitsResumed_
-:  commits on the writer wait, or do not any more
+:  commits on the primary wait, or do not any more
 |  _mmmWriterAlone_, _mmmWriterNotAlone_
-:  the writer commits without a replica, or does not any more
+:  the primary commits without a replica, or does not any more
 |  _mmmFailoverAtRisk_
 :  a login fails that a failover needs, or a password or certificate expires soon
 |  _mmmFindingBegan_, _mmmFindingEnded_

@@ -17,7 +17,7 @@ Run *mmm_backup* as root on the host to back up. The server keeps running. Maria
 8.0.17 and later by CLONE, and older MySQL by XtraBackup. Each backup is a directory with the time in its name. Its file
 _about_ names the last transaction in the backup. A failed backup leaves nothing behind.
 
-The writer is backed up only with *--writer*. Otherwise the command does nothing there, and names another host.
+The primary is backed up only with *--writer*. Otherwise the command does nothing there, and names another host.
 
 On success the command prints one line. *mmm_restore*(8) restores the data.
 
@@ -33,8 +33,8 @@ The command goes on when its terminal is closed, and then writes its result to t
 	Read this file instead of /etc/mmm-ha/backup.cnf.
 
 *--archive-logs*
-	On the writer: adds all transactions since the last run to the archive beside the backups. Another host archives only
-	transactions that the writer's binary log lacks. *mmm-archive-logs.timer* runs it every 20 seconds. It fails if no backup
+	On the primary: adds all transactions since the last run to the archive beside the backups. Another host archives only
+	transactions that the primary's binary log lacks. *mmm-archive-logs.timer* runs it every 20 seconds. It fails if no backup
 	in the same place leads to these logs; they are archived all the same.
 
 *--compress* [gzip|zstd]
@@ -50,12 +50,12 @@ The command goes on when its terminal is closed, and then writes its result to t
 
 *--if-spared*
 	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
-	writer. So every host can have the same line in its crontab. A bystander, a filtered host, or one in which
+	primary. So every host can have the same line in its crontab. A bystander, a filtered host, or one in which
 	*mmm_control compare* has found differences comes last, and its backup is marked as partial. If no replica is in
 	service, the command fails on every host.
 
 *--writer*
-	Backs up even if this host is the writer.
+	Backs up even if this host is the primary.
 
 *--verify* [_BACKUP_]
 	Tests the last backup with its archived logs, or _BACKUP_ alone. Restores it into a temporary directory, starts a private
@@ -101,7 +101,7 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 |  *2*
 :  invalid command line
 |  *3*
-:  nothing was done: this host is the writer, or *--if-spared* has chosen another host
+:  nothing was done: this host is the primary, or *--if-spared* has chosen another host
 |  *4*
 :  the backup is partial: its host is quarantined, is known to lack data, does not replicate, or is far behind
 
@@ -110,7 +110,7 @@ MMM's options *--host* (has to be this host), *--config* and *--copy-method* (ha
 /etc/mmm-ha/backup.cnf
 	An option file of mode 600 with the group *[backup]*. *directory* names the place of the backups; or *put*, *get*, *list*
 	and *remove* name commands for an object store. *encrypt* and *decrypt* name commands that all data goes through. See
-	backup.md among the documents.
+	docs/backup.md.
 
 /var/lib/mmm-ha/mysql-_RESOURCE_.backups
 	The times that *mmm_metrics*(8) reports.

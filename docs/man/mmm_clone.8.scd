@@ -13,11 +13,11 @@ mmm_clone - rebuild a host with the data of another host
 # DESCRIPTION
 
 *mmm_clone* rebuilds a host that is new, has lost its data, or is quarantined. Run it on any node of the cluster. At the end
-_HOST_ replicates from the writer, and is ONLINE.
+_HOST_ replicates from the primary, and is ONLINE.
 
-The writer and the other hosts keep running. The source of the copy is a healthy slave, else the other master, else the
-writer. The data is copied by *mariadb-backup*(1), MySQL's CLONE or xtrabackup. The plan names the method, and says if the source's
-server must be stopped or writes will wait. A master is rebuilt only from a host that has caught up with the writer. The copy
+The primary and the other hosts keep running. The source of the copy is a healthy slave, else the other master, else the
+primary. The data is copied by *mariadb-backup*(1), MySQL's CLONE or xtrabackup. The plan names the method, and says if the source's
+server must be stopped or writes will wait. A master is rebuilt only from a host that has caught up with the primary. The copy
 must have the same tables as its source, of every engine.
 
 MySQL's CLONE copies only InnoDB, and before 8.0.37 only between servers of the same release. In these cases the source first makes
@@ -26,11 +26,11 @@ a full copy on its own disk (_packed-clone_). If the source has tables of other 
 The server of _HOST_ keeps running until the new data is complete and checked. The old data is removed when the host replicates
 again. If the disk cannot hold both, *mmm_clone* asks whether to remove the old data first.
 
-In three cases the old data is kept until you type *mmm_restore --remove-old* on _HOST_:
+In three cases the old data is kept until you run *mmm_restore --remove-old* on _HOST_:
 
-- It has tables that this cluster did not make, or that were never found equal to the writer's since a take-over.
-- _HOST_ has transactions that the writer lacks, and its last binary logs may not have them all.
-- All replicas have stopped at the same transaction, so the writer's data is probably the wrong one.
+- It has tables that this cluster did not make, or that were never found equal to the primary's since a take-over.
+- _HOST_ has transactions that the primary lacks, and its last binary logs may not have them all.
+- All replicas have stopped at the same transaction, so the primary's data is probably the wrong one.
 
 Pacemaker runs the transfer, with a temporary resource on each of the two hosts. The data goes over one TLS 1.3 connection.
 Each host accepts only the certificate that the other one has made for this transfer. A firewall between the hosts must allow TCP
@@ -38,7 +38,7 @@ port 9989 (*--port*). MySQL's CLONE uses the database's port instead, encrypted.
 BACKUP_ADMIN for the agent's account there; *mmm_clone* says so when one is missing.
 
 *mmm_clone* itself only shows the progress. The same command shows it again on any node, and so do _show_ and _why_ of
-*mmm_control*(8). Ctrl-C rolls the transfer back; a closed terminal does not. The transfer outlasts a pause of the network or of a disk
+*mmm_control*(8). Ctrl-C rolls the transfer back; a closed terminal does not. The transfer survives a pause of the network or of a disk
 of up to five minutes, and waits for a server's shutdown for as long as that makes progress.
 
 # OPTIONS
@@ -57,8 +57,8 @@ of up to five minutes, and waits for a server's shutdown for as long as that mak
 	How many files are copied at a time. Default: half of each host's processors, at most 4. MySQL's CLONE chooses by itself.
 
 *--resume*
-	If a step fails after all data has arrived, _HOST_ keeps the copy, unless its disk is full. Mend the cause; this option then goes on
-	without another transfer. The writer must still have its binary logs since the copy. A copy is of no use once _HOST_ has been the writer,
+	If a step fails after all data has arrived, _HOST_ keeps the copy, unless its disk is full. Fix the cause; this option then goes on
+	without another transfer. The primary must still have its binary logs since the copy. A copy is of no use once _HOST_ has been the primary,
 	or the cluster was restored. The next rebuild or restore removes it, and so does *mmm_restore --remove-old* on _HOST_.
 
 *--port* _PORT_
@@ -75,7 +75,7 @@ of up to five minutes, and waits for a server's shutdown for as long as that mak
 	Print a JSON object on each line: _plan_, _progress_, and _done_ or _failed_, each named by _event_.
 
 *--auto*
-	With _rebuild=auto_, the agent of a broken host starts this on that host. It rebuilds the host once the writer is known
+	With _rebuild=auto_, the agent of a broken host starts this on that host. It rebuilds the host once the primary is known
 	to have the host's transactions, and the copy would do no harm. _mmm_control why_ shows what it waits for.
 
 MySQL-MMM's options are accepted too. Run the command on the host to rebuild, and name the source with *--host* _HOST_.
@@ -93,7 +93,7 @@ MySQL-MMM's options are accepted too. Run the command on the host to rebuild, an
 # FILES
 
 /var/lib/mmm-ha/archive
-	The end of the binary log of a quarantined host, or of a former writer that has not replicated since, with the transactions that only that host had.
+	The end of the binary log of a quarantined host, or of a former primary that has not replicated since, with the transactions that only that host had.
 
 # EXAMPLE
 

@@ -65,7 +65,7 @@ that everybody may read or write are refused.
 		The hosts, by their host names, with their own addresses.
 
 	*--writer* _ADDRESS_, *--readers* _ADDRESS_,...
-		The addresses that clients use. Leave them out behind a load balancer.
+		The virtual IPs that clients use. Leave them out behind a load balancer.
 
 	*--quorum-device*, *--voter* _NAME=ADDRESS_
 		A third vote for an even number of hosts: a machine with *corosync-qnetd*(8), or a node without a database.
@@ -74,7 +74,7 @@ that everybody may read or write are refused.
 		The cluster is a standby of this server (*mmm_site*(8)), and its servers get ids from 101 on.
 
 	*--max-silence* _SECONDS_
-		How long a host may stand still before it is fenced. It sets the timing of Corosync, the lease and the watchdog.
+		How long a host may stall before it is fenced. It sets the timing of Corosync, the lease and the watchdog.
 
 	*--without-gtid*
 		The running servers, or the source, are MySQL with gtid_mode=OFF, and the cluster keeps that.
@@ -103,7 +103,7 @@ that everybody may read or write are refused.
 		Write this file instead.
 
 *plan*
-	Looks at all hosts, and changes nothing. It shows what *host* would do on each, which server takes the writes, and what *apply*
+	Checks all hosts, and changes nothing. It shows what *host* would do on each, which server takes the writes, and what *apply*
 	would do with the others. It fails if anything is in the way, and names the remedy. It asks the other hosts by *ssh*(1), without
 	a password and with this host's cluster.conf, unless a _REPORT_ file has their reports.
 
@@ -148,7 +148,7 @@ that everybody may read or write are refused.
 	section of the CIB. The first two are for a cluster without these resources. The output has no passwords.
 
 *haproxy*
-	Prints a whole haproxy.cfg: one port that leads to the writer, and one for reads. It asks *mmm_health*(8) on each host.
+	Prints a whole haproxy.cfg: one port that leads to the primary, and one for reads. It asks *mmm_health*(8) on each host.
 
 	*--bind* _ADDRESS_
 		Where HAProxy listens. Default: all addresses.
@@ -167,8 +167,8 @@ that everybody may read or write are refused.
 
 *apply*
 	Makes all hosts and the cluster match /etc/mmm-ha/cluster.conf. If *ssh*(1) reaches all hosts that are up, it shows the plan
-	of all of them, asks once, brings the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
-	a host that has missed an earlier change. A cluster.conf with *include* or *this* is not brought to other hosts.
+	of all of them, asks once, copies the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
+	a host that has missed an earlier change. A cluster.conf with *include* or *this* is not copied to other hosts.
 
 	*--this-host*
 		Uses no ssh, and changes only the cluster's configuration.
@@ -179,13 +179,13 @@ that everybody may read or write are refused.
 	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs. The cluster restarts
 	the empty servers of a new cluster.
 
-	Servers in use are taken over while they run, as *plan* has shown. The primary stays the writer, hosts without tables get a copy
+	Servers in use are taken over while they run, as *plan* has shown. The primary stays the primary, hosts without tables get a copy
 	of its data, and the other hosts' data is compared with it. That needs mmm-ha-tools on each host. It fails if a replica differs,
 	although the cluster then runs.
 
 	A host that was added to cluster.conf joins. *apply* makes it a node, using cluster_password, and gives it the data with
 	*mmm_clone*(8). Its server does not start before that, and tables of its own are kept until *mmm_restore --remove-old*. The host needs *mmm_config host* and a fencing device first. A host that was removed from cluster.conf is
-	stopped, leaves the cluster, and keeps its data. That is refused for the writer, for this host, and for the last replica with
+	stopped, leaves the cluster, and keeps its data. That is refused for the primary, for this host, and for the last replica with
 	durability=lossless. No other server restarts. A new machine with the name of a lost host joins in the same way.
 
 	A change that needs other steps first is refused with these steps: for instance a host's address or a quorum device.
@@ -208,7 +208,7 @@ that everybody may read or write are refused.
 	mmm-alert.service on this node. Run it on each node. It adds only what is missing, and needs no cluster.conf.
 
 *leave*
-	Hands the servers of all hosts back to systemd, as plain replication from the present writer, and removes the database, its
+	Hands the servers of all hosts back to systemd, as plain replication from the present primary, and removes the database, its
 	addresses and its alerts from the cluster. Run it on one host, and again after an interruption. It needs no cluster.conf.
 	docs/runbooks.md says what to do before and afterwards.
 

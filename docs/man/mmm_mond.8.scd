@@ -17,17 +17,17 @@ and restarts it when it is gone. It uses the parameters of the resource, which *
 decide where roles go, and reports no failure while the cluster or the node is in maintenance. It also:
 
 - publishes the host's state when the configuration changes, when _ping_ips_ begin or cease to answer, and when the server comes up;
-- makes the writer read-only, or kills it, when its _lease_ has run out;
-- guards a MariaDB writer against killed commits (docs/durability.md);
+- makes the primary read-only, or kills it, when its _lease_ has run out;
+- guards a MariaDB primary against killed commits (docs/durability.md);
 - measures what a client gets, for the findings of *mmm_control status*;
 - sends the list of the server's clients to the other hosts, so that they can reset these connections if this host is lost;
 - writes the report from which *mmm_health*(8) answers load balancers;
-- starts *mmm_broker*, which stays connected to Pacemaker's daemons, and spares the agents the start of Pacemaker's tools.
+- starts *mmm_broker*, which stays connected to Pacemaker's daemons, so that the agents need not start Pacemaker's tools.
 
 Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure, nothing guards against killed
 commits, and the health checks fail.
 
-*mmm_mond* exits when its lock file is removed or replaced, and when pacemaker-execd has ended. On the writer it first waits until
+*mmm_mond* exits when its lock file is removed or replaced, and when pacemaker-execd has ended. On the primary it first waits until
 the server is read-only. It can be killed at any time.
 
 # FILES

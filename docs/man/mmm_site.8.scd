@@ -16,7 +16,7 @@ mmm_site - load a standby cluster from an external source, and switch over betwe
 # DESCRIPTION
 
 A cluster with a _source_ (*mmm_config new --source*) is a standby while it does not have the ticket _mmm-mysql_. All its
-servers are then read-only, and replicate from that source. Run *mmm_site* as root on a host of the cluster. Each command can be typed
+servers are then read-only, and replicate from that source. Run *mmm_site* as root on a host of the cluster. Each command can be run
 again after an interruption.
 
 # COMMANDS
@@ -32,7 +32,7 @@ again after an interruption.
 	It fails unless all hosts are found equal. root must be able to log in to this host's server with the *mysql* client.
 
 *promote*
-	Take over from the source, which must be read-only. The new writer verifies that it has all of the source's transactions.
+	Take over from the source, which must be read-only. The new primary verifies that it has all of the source's transactions.
 	Then the source replicates from this cluster, if its version allows that.
 
 *hand-back*
@@ -72,7 +72,7 @@ again after an interruption.
 [[ *0*
 :[ done; *--dry-run*: it could be done
 |  *1*
-:  not done; a line on standard error says why, and what to type
+:  not done; a line on standard error says why, and what to run
 |  *2*
 :  invalid command line
 

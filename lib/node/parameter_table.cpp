@@ -15,7 +15,7 @@ constexpr std::array parameters{
         .name = "masters",
         .shortdesc = "Hosts that may be the writer",
         .longdesc = "Names of the cluster nodes that may be promoted (MMM: mode master), separated "
-                    "by blanks. The first one is preferred when they are otherwise equal. "
+                    "by spaces. The first one is preferred when they are otherwise equal. "
                     "All other nodes are slaves: they replicate from the writer and are never "
                     "promoted.",
         .required = true,
@@ -27,14 +27,14 @@ constexpr std::array parameters{
         .longdesc =
             "Names of slaves that send no semi-sync acknowledgements, and from which no host "
             "fetches "
-            "transactions or data, separated by blanks. A slave whose replication is "
+            "transactions or data, separated by spaces. A slave whose replication is "
             "delayed or filtered is a bystander automatically. Masters cannot be bystanders.",
         .reloadable = true,
     },
     ocf::Parameter{
         .name = "voters",
         .shortdesc = "Nodes that only vote",
-        .longdesc = "Names of the cluster's nodes that have no database, separated by blanks. A "
+        .longdesc = "Names of the cluster's nodes that have no database, separated by spaces. A "
                     "promotion does not check them for transactions, and the agent starts no "
                     "server on them. Keep the resource off them by a location constraint.",
         .reloadable = true,
@@ -165,7 +165,7 @@ constexpr std::array parameters{
         .name = "additional_parameters",
         .default_value = "",
         .shortdesc = "Further options of the server",
-        .longdesc = "Options added to the server's command line, separated by blanks. read-only, "
+        .longdesc = "Options added to the server's command line, separated by spaces. read-only, "
                     "skip-slave-start and event-scheduler are always set by the agent.",
     },
     ocf::Parameter{
@@ -187,7 +187,7 @@ constexpr std::array parameters{
         .default_value = "manual",
         .shortdesc = "Who gives a broken replica new data: manual or auto",
         .longdesc =
-            "manual: an operator types mmm_clone. auto: the cluster does that for a replica whose "
+            "manual: an operator runs mmm_clone. auto: the cluster does that for a replica whose "
             "data directory is empty or damaged, whose place in the binary log is purged, or whose "
             "SQL thread cannot go on. It does so only if the host is known to have no confirmed "
             "transaction that the writer lacks, and once a day at most; otherwise mmm_control why "
@@ -302,7 +302,7 @@ constexpr std::array parameters{
         .name = "ping_ips",
         .default_value = "",
         .shortdesc = "Addresses that a host pings to check its network",
-        .longdesc = "Addresses outside the cluster, separated by blanks or commas, for instance "
+        .longdesc = "Addresses outside the cluster, separated by spaces or commas, for instance "
                     "the gateway's. A host that reaches none of them for trap_period while others "
                     "do becomes HARD_OFFLINE and loses its roles. When no host reaches them, all "
                     "states stay as they are. Empty: no such check.",

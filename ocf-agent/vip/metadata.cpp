@@ -18,7 +18,7 @@ constexpr std::array parameters{
         .name = "ip",
         .shortdesc = "IPv4 or IPv6 addresses",
         .longdesc =
-            "One or more IPv4 or IPv6 addresses, separated by blanks or commas, each optionally "
+            "One or more IPv4 or IPv6 addresses, separated by spaces or commas, each optionally "
             "with its prefix: \"192.0.2.10\", \"192.0.2.11/24,192.0.2.12/24\", "
             "\"2001:db8::10/64\". A clone with globally-unique=true spreads the list: instance 0 "
             "holds the first address, instance 1 the second, so set clone-max and clone-node-max "

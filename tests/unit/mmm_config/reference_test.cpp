@@ -98,7 +98,7 @@ constexpr std::array own_meanings{
         "mode",
         "exclusive: the role is on one host; balanced: its addresses are spread over several"},
     Meaning{model::MmmSection::role, "hosts", "the hosts that may have the role"},
-    Meaning{model::MmmSection::role, "ips", "the role's floating addresses"},
+    Meaning{model::MmmSection::role, "ips", "the role's virtual IPs"},
     Meaning{
         model::MmmSection::role,
         "prefer",
