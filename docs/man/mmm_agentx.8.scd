@@ -50,7 +50,8 @@ _/usr/share/snmp/mibs/MMM-HA-MIB.txt_
 # ENVIRONMENT
 
 *MMM_MONITOR_FILE*, *MMM_HISTORY_DIRECTORY*, *MMM_PACEMAKER_TOOLS*, *MMM_COROSYNC_FILE*
-	Other paths of monitor.cnf, of the history of moves (_/var/lib/mmm-ha_) and of Pacemaker's tools (_/usr/sbin_).
+	Other paths of monitor.cnf, of the history of moves (_/var/lib/mmm-ha_), of Pacemaker's tools (_/usr/sbin_) and of
+	corosync.conf.
 
 # EXIT STATUS
 

@@ -6,7 +6,7 @@ mmm_clone - rebuild a host with the data of another host
 
 # SYNOPSIS
 
-*mmm_clone* [--from _HOST_] [--discard] [--limit-rate _RATE_] [--port _PORT_] [--database _NAME_] [--dry-run] [--json] _HOST_++
+*mmm_clone* [--from _HOST_] [--discard] [--limit-rate _RATE_] [--parallel _N_] [--port _PORT_] [--database _NAME_] [--dry-run] [--json] _HOST_++
 *mmm_clone* --resume _HOST_++
 *mmm_clone* --help|--version
 

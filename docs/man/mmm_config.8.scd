@@ -15,7 +15,7 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 *mmm_config* pcs|crmsh|cib [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* diff [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--this-host] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* alerts|leave [--yes|--dry-run] [--json]++
 *mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _ADDRESSES_] [--existing]++
@@ -170,9 +170,6 @@ that everybody may read or write are refused.
 	of all of them, asks once, copies the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
 	a host that has missed an earlier change. A cluster.conf with *include* or *this* is not copied to other hosts.
 
-	*--this-host*
-		Uses no ssh, and changes only the cluster's configuration.
-
 	It then makes the changes that *diff* shows, in one transaction. For a parameter that the agent cannot reload, it first
 	restarts the servers one after the other, with one switchover. A cluster with three nodes and no fencing device, or with a watchdog, gets the device
 	mmm-lease, see *fence_mmm_lease*(8). It refuses without quorum or fencing, and when a
@@ -190,6 +187,9 @@ that everybody may read or write are refused.
 
 	A change that needs other steps first is refused with these steps: for instance a host's address or a quorum device.
 	After an interruption, run *apply* again to continue.
+
+	*--this-host*
+		Uses no ssh, and changes only the cluster's configuration.
 
 	*--wait*
 		Returns when clients can write; on a standby, when Pacemaker is idle.
@@ -302,8 +302,13 @@ Three hosts, empty or in use. With MMM's files, *new* needs no options.
 
 ```
 # mmm_config new --masters M1=192.168.0.65,M2=192.168.0.66 --slaves slave1=192.168.0.67 --writer 192.168.0.70
-# mmm_config plan          # when each host has the same /etc/mmm-ha/cluster.conf
-# mmm_config host          # on each host
+# mmm_config apply
+```
+
+Without ssh between the hosts, these commands follow *new*:
+
+```
+# mmm_config host          # on each host, with the same /etc/mmm-ha/cluster.conf
 # mmm_config cluster       # on one
 # mmm_config apply
 ```
