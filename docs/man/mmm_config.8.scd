@@ -176,7 +176,7 @@ that everybody may read or write are refused.
 	host cannot become a node. It also refuses when a watchdog's sbd does not run or has unsuitable time-outs. The cluster restarts
 	the empty servers of a new cluster.
 
-	Servers in use are taken over while they run, as *plan* has shown. The primary stays the primary, hosts without tables get a copy
+	Servers in use are taken over while they run, as *plan* has shown. The primary keeps its role, hosts without tables get a copy
 	of its data, and the other hosts' data is compared with it. That needs mmm-ha-tools on each host. It fails if a replica differs,
 	although the cluster then runs.
 

@@ -509,7 +509,7 @@ std::vector<Rule> host_rules()
          warning,
          check_agents_login,
          "The server refuses the agent: the password is wrong, the account is expired or locked, "
-         "or the credentials file is missing. The primary is not moved from or to this host"},
+         "or the credentials file is missing. The writer role is not moved from or to this host"},
         {"host_busy", warning, always<Obstacle::busy>, "The server is still starting or applying"},
         {"quarantined",
          warning,
