@@ -7,6 +7,7 @@
 #include "lib/base/wait.h"
 #include "lib/cluster/cib_description.h"
 #include "lib/cluster/xml_document.h"
+#include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
@@ -65,7 +66,7 @@ std::vector<std::string> leave_changes(const LeavePlan& plan)
         lines.push_back(
             cat("- resources ",
                 join(plan.resources, ", "),
-                ", with their constraints and the alerts of mmm-ha"));
+                ", with their constraints and the alerts and the lease fencing of mmm-ha"));
     }
     if (!plan.addresses.empty()) {
         lines.push_back(cat("- addresses ", join(plan.addresses, ", ")));
@@ -168,6 +169,11 @@ public:
              "--name",
              model::attribute_name("mmm-term-R", agreed.database.id)}));
         RETURN_IF_ERROR(drop_requests(cluster_));
+        for (const auto& device : view_.configuration.resources) {
+            if (model::is_lease_device(device)) { // pcs takes it out of the fencing levels too
+                RETURN_IF_ERROR(host_.run({"pcs", "stonith", "delete", device.id}));
+            }
+        }
         // The agents must not be purged before Pacemaker has stopped what was removed.
         return cluster_.wait_until_settled();
     }

@@ -35,13 +35,16 @@ class Leaving(ChoreTest):
 
 
 class AHealthyCluster(Leaving):
+    lab_arguments = (*Leaving.lab_arguments, "--timing", "product", "--fencing", "lease")
+
     def test_becomes_plain_replication_under_writes(self):
         writer = self.writer()
         with self.writes(RATE) as run:
             self.assertIn(f"clients must now write to {writer} ({ADDRESSES[writer]}, port 3306)", self.leave("--yes"))
         self.assert_plain(writer)
         self.assert_nothing_lost(run)
-        self.assertNotIn('provider="mmm"', self.run_on("M1", "cibadmin", "--query", "--scope", "configuration"))
+        self.assertNotRegex(self.run_on("M1", "cibadmin", "--query", "--scope", "configuration"), 'provider="mmm"|fence_mmm')
+        self.assertNotIn("mmm_lease", self.run_on(writer, "nft", "list", "tables"))
 
 
 @in_the_long_run
