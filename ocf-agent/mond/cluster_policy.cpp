@@ -65,6 +65,12 @@ bool is_unmanaged(const ocf::Call& call, const model::ClusterConfiguration& conf
            (is(database->meta, "is-managed", false) || is(database->meta, "maintenance", true));
 }
 
+bool can_fence_by_lease(const model::ClusterConfiguration& configuration)
+{
+    return std::ranges::any_of(configuration.resources, model::is_lease_device) &&
+           model::obstacle_to_lease(configuration).empty();
+}
+
 std::string read_policy(const ocf::Call& call)
 {
     const auto stamp = mysql::configuration_stamp(); // first: what is read may be newer
@@ -90,8 +96,7 @@ std::string read_policy(const ocf::Call& call)
     if (policy == "ignore" || policy == "freeze") {
         said += said_quorum_ignored;
     }
-    if (std::ranges::any_of(configuration->resources, model::is_lease_device) &&
-        model::obstacle_to_lease(*configuration).empty()) {
+    if (can_fence_by_lease(*configuration)) {
         said += said_lease_device;
     }
     return said;
@@ -117,6 +122,13 @@ bool is_server_left_alone(const ocf::Call& call)
     const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
     return configuration &&
            (is_in_maintenance(call, *configuration) || is_unmanaged(call, *configuration));
+}
+
+bool is_lease_wanted(const ocf::Call& call)
+{
+    const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
+    return configuration && can_fence_by_lease(*configuration) &&
+           !is_in_maintenance(call, *configuration) && !is_unmanaged(call, *configuration);
 }
 
 ClusterPolicy::ClusterPolicy(EventLoop& loop, const ocf::Call& call, Changes changes)

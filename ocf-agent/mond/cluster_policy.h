@@ -17,6 +17,9 @@ namespace mmm::mond {
 /// Reads the configuration, so only for a child. True in maintenance and for an unmanaged resource.
 bool is_server_left_alone(const ocf::Call& call);
 
+/// Reads the configuration too. True if the cluster fences by leases, and manages this server.
+bool is_lease_wanted(const ocf::Call& call);
+
 class ClusterPolicy {
 public:
     struct Changes {

@@ -18,6 +18,7 @@
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -321,9 +322,12 @@ void Daemon::check_lock()
     lock_check_.set_next(lock_check_interval, [this] { check_lock(); });
 }
 
-int run_daemon()
+int run_daemon(bool only_lease)
 {
     settle_process();
+    if (only_lease) {
+        ::prctl(PR_SET_NAME, mysql::start_lease_name);
+    }
     const auto variables = ocf::process_variables();
     const auto resource = ocf::read_environment("monitor", variables).resource;
     log::open_for_agent(cat("mmm_mond(", resource, ")"));
@@ -338,6 +342,10 @@ int run_daemon()
         return lock.error().code == Errc::conflict ? EXIT_SUCCESS : EXIT_FAILURE;
     }
     try {
+        if (only_lease) {
+            keep_lease_of_start(*call);
+            return EXIT_SUCCESS;
+        }
         return Daemon(std::move(*call), std::move(*lock)).run();
     } catch (const std::exception& failure) { // from before the event loop, which logs its own
         log::error(cat("internal error: ", failure.what()));

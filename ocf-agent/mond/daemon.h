@@ -87,6 +87,7 @@ private:
 };
 
 /// The whole program: reads the environment, takes the resource's lock, runs.
-int run_daemon();
+/// With `only_lease` it does nothing but renew the lease of a server that starts.
+int run_daemon(bool only_lease);
 
 } // namespace mmm::mond

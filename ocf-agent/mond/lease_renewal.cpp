@@ -4,10 +4,16 @@
 
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
+#include "lib/base/process_handle.h"
 #include "ocf-agent/mond/lease_rounds.h"
+#include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/server/server_process.h"
+#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <unistd.h>
+
+#include <utility>
 
 namespace mmm::mond {
 
@@ -47,6 +53,32 @@ void LeaseRenewal::look()
             keep_host_lease(call_, settings_, [this] { return is_wanted_->load(); });
         },
         [](const Message&) {}));
+}
+
+void keep_lease_of_start(const ocf::Call& call)
+{
+    const Fd agent = process_handle(::getppid());
+    const auto settings = mysql::settings_of(call.parameters);
+    auto stamp = mysql::configuration_stamp();
+    bool is_wanted = is_lease_wanted(call);
+    if (!is_wanted) {
+        return;
+    }
+    make_haste();
+    keep_host_lease(
+        call,
+        settings,
+        [&] {
+            if (const auto now = mysql::configuration_stamp(); std::exchange(stamp, now) != now) {
+                is_wanted = is_lease_wanted(call);
+            }
+            return is_wanted;
+        },
+        [&] {
+            return !ends_by(agent, Deadline::after({})) ||
+                   mysql::is_still_starting(settings.resource) || mysql::find_server(settings);
+        });
+    mysql::give_up_lease(settings.resource, settings.port, true);
 }
 
 } // namespace mmm::mond

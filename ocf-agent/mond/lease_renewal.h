@@ -36,4 +36,8 @@ private:
     Timer next_;
 };
 
+/// Renews the lease while the server starts, until the agent replaces this process by the daemon.
+/// Returns if the cluster wants no lease, or if the start has left no server.
+void keep_lease_of_start(const ocf::Call& call);
+
 } // namespace mmm::mond

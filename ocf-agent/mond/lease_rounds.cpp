@@ -263,9 +263,12 @@ private:
 } // namespace
 
 void keep_host_lease(
-    const ocf::Call& call, const mysql::Settings& settings, const std::function<bool()>& is_wanted)
+    const ocf::Call& call,
+    const mysql::Settings& settings,
+    const std::function<bool()>& is_wanted,
+    const std::function<bool()>& goes_on)
 {
-    for (LeaseRounds rounds(call, settings);;) {
+    for (LeaseRounds rounds(call, settings); goes_on();) {
         rounds.go_round(is_wanted());
     }
 }

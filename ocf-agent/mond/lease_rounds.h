@@ -11,9 +11,12 @@
 
 namespace mmm::mond {
 
-/// For a child of the daemon, because Corosync's library may hang. Does not return. While
-/// `is_wanted` is false the host serves without a lease, once it has told the others so.
+/// For a process of its own, because Corosync's library may hang. Returns when `goes_on` is false.
+/// While `is_wanted` is false the host serves without a lease, once it has told the others so.
 void keep_host_lease(
-    const ocf::Call& call, const mysql::Settings& settings, const std::function<bool()>& is_wanted);
+    const ocf::Call& call,
+    const mysql::Settings& settings,
+    const std::function<bool()>& is_wanted,
+    const std::function<bool()>& goes_on = [] { return true; });
 
 } // namespace mmm::mond

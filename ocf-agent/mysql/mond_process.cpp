@@ -3,13 +3,16 @@
 #include "ocf-agent/mysql/mond_process.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/log.h"
 #include "lib/base/process_facts.h"
+#include "lib/base/process_handle.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/wait.h"
 #include "lib/model/stored/stored_state.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -69,14 +72,16 @@ std::vector<std::string> daemon_environment(pid_t caller)
     return variables;
 }
 
-/// False when none of the installed program runs: there was none, or it was an older one.
+/// False when none of the installed program runs: there was none, an older one, or only the lease
+/// of a start.
 bool is_running(const std::string& resource, const std::string& program, Deadline deadline)
 {
     const auto daemon = ProcessLock::holder(mond_lock_path(resource));
-    if (!daemon || !runs_another_program(*daemon, program)) {
+    if (daemon && runs_another_program(*daemon, program)) {
+        log::notice(cat("mmm_mond (pid ", *daemon, ") was upgraded: starting the new one"));
+    } else if (!daemon || stat_of_process(*daemon).name != start_lease_name) {
         return daemon.has_value();
     }
-    log::notice(cat("mmm_mond (pid ", *daemon, ") was upgraded: starting the new one"));
     if (auto ended = end_mond(resource, deadline); !ended) {
         log::warning(ended.error().message);
         return true;
@@ -97,6 +102,31 @@ void wait_until_it_runs(const std::string& resource)
 std::string mond_lock_path(const std::string& resource)
 {
     return model::lock_or_socket(resource, ".mond");
+}
+
+Result<> begin_lease(const ocf::Call& call)
+{
+    const auto& resource = call.environment.resource;
+    const auto caller = call.environment.caller;
+    if (executor(caller).empty() || ProcessLock::holder(mond_lock_path(resource))) {
+        return {};
+    }
+    const auto started =
+        start_detached({mond_program(), resource, start_lease_name}, daemon_environment(caller));
+    if (!started) {
+        return {}; // start_mond() tells why
+    }
+    const Fd process = process_handle(*started);
+    if (!wait_for(call.deadline.within(first_lease_budget), 5 * poll_pause, [&] {
+            return ends_by(process, Deadline::after({})) ||
+                   read_host_lease(resource).left(uptime_ms()).count() > 0;
+        })) {
+        return Error{
+            Errc::timeout,
+            "this host has got no lease, because Corosync passes no messages or has no quorum; "
+            "check the network with corosync-cfgtool -s"};
+    }
+    return {};
 }
 
 void start_mond(const ocf::Call& call, bool tell_missing)

@@ -7,6 +7,7 @@
 #include "lib/base/result.h"
 #include "ocf-agent/runtime/agent.h"
 
+#include <chrono>
 #include <string>
 
 namespace mmm::mysql {
@@ -17,6 +18,17 @@ std::string mond_lock_path(const std::string& resource);
 /// The variable that names Pacemaker's executor process on this host. The daemon exits when that
 /// process does.
 constexpr std::string_view executor_variable = "MMM_EXECUTOR";
+
+/// While the server starts, a process of this name stands in for the daemon, and only renews the
+/// host's lease. It holds the daemon's lock, and gets the name as its second argument.
+constexpr const char* start_lease_name = "mmm-start-lease";
+
+/// Longer than Corosync can pause for the loss of another host.
+constexpr std::chrono::seconds first_lease_budget{40};
+
+/// For a start, before the server runs: a host without a lease cannot be fenced by it. Returns when
+/// the host has a lease or needs none. Errors: timeout.
+Result<> begin_lease(const ocf::Call& call);
 
 /// Starts the daemon with this call's environment unless it is running. A daemon whose program was
 /// replaced by an upgrade is stopped first. With nothing to do, this costs a monitor a few system

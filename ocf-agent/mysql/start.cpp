@@ -209,7 +209,8 @@ Outcome start_server(const ocf::Call& call, const Settings& settings, WriterNeed
     const auto running = find_server(settings);
     withdraw_notes_report(call);
     const auto recalled = recall_quarantine(call.environment.resource);
-    auto launch = recalled ? Launch::begin(call, settings, running) : recalled.error();
+    const auto leased = recalled ? begin_lease(call) : recalled.error();
+    auto launch = leased ? Launch::begin(call, settings, running) : leased.error();
     if (!launch) {
         return start_failed(launch.error());
     }

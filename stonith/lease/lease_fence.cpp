@@ -77,7 +77,7 @@ Result<> fence_by_lease(
         RETURN_IF_ERROR(plan);
         return {};
     }
-    const auto& hosts = (*plan)->hosts;
+    const auto& hosts = **plan;
     auto group = cluster::ProcessGroup::join(
         model::lease_group(database.id), cluster::ProcessGroup::Hears::other_processes);
     RETURN_IF_ERROR(group);
@@ -88,11 +88,11 @@ Result<> fence_by_lease(
         .term = model::name_of_term(last)};
     const auto left_ms = ask_hosts(*group, request, hosts, Deadline::after(time_for_question));
     RETURN_IF_ERROR(left_ms);
-    if (!*left_ms && (*plan)->needs_lease) {
+    if (!*left_ms) {
         return Error{Errc::refused, "no host has heard that it had a lease"};
     }
     // In this order: MariaDB would confirm a commit that waits in vain, if its client cancelled it.
-    pause_for(std::chrono::milliseconds(left_ms->value_or(0)));
+    pause_for(std::chrono::milliseconds(**left_ms));
     request.kind = LeaseMessage::Kind::order;
     RETURN_IF_ERROR(ask_hosts(*group, request, hosts, Deadline::after(time_for_order)));
     return {};

@@ -8,6 +8,7 @@ import time
 from faults import host, network
 from faults.cancels import only_clients_reach
 from faults.scenario import BOTH, LOSSLESS, MARIADB, enter_again, scenario
+from support import slow_server
 
 BY_LEASE = (*LOSSLESS, "--timing", "product", "--fencing", "lease")
 WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *BY_LEASE)
@@ -141,6 +142,25 @@ def without_a_switch_replicas_are_lost(scene):
     scene.writes_for(2)
     network.accept_in_node(scene, scene.other)
     await_return(scene, scene.other)
+
+
+@by_lease(longest=1.5, spoils=True)
+def without_a_switch_a_replica_is_lost_while_it_starts(scene):
+    """The slave boots, and its server starts slowly. It has a lease before its server runs, so it is fenced by that."""
+    scene.shell("slave1", f"touch {slow_server.START}")
+    slow_server.prepare(scene, "slave1")
+    scene.power("slave1", "off")
+    scene.wait("node=slave1:fenced")
+    scene.power("slave1", "on")
+    scene.wait_for("the server's process", lambda: scene.shell("slave1", "pgrep -f '[-]-read-only=1' || true"), 120)
+    assert "mmm_lease" in scene.shell("slave1", "nft list tables")
+    scene.writes_for(2)
+    network.drop_ring(scene, "slave1")
+    scene.wait("node=slave1:fenced")
+    assert "expires" not in scene.shell("slave1", "nft list set inet mmm_lease_3306 leased")
+    scene.shell("slave1", f"rm {slow_server.START}")
+    network.accept_in_node(scene, "slave1")
+    await_return(scene, "slave1")
 
 
 @by_lease(moves=range(0, 2), longest=1.5, servers=(MARIADB,))

@@ -122,6 +122,11 @@ History History::of_seed(std::uint64_t seed, const Family& family)
     if (family.fences_by_lease) {
         add_lost_host(history.faults, own);
     }
+    if (history.rules.are_leases_flushed) { // only the kernel stops a server that needs no replica
+        std::erase_if(history.faults, [](const Fault& fault) {
+            return fault.kind == Fault::Kind::open_by_hand;
+        });
+    }
     history.luck = own.next();
     return history;
 }

@@ -5,9 +5,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "ocf-agent/mond/commit_guard.h"
 #include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
 #include "tests/simulation/world.h"
@@ -169,9 +171,41 @@ std::string mond_lock_path(const std::string& resource)
     return cat("/run/mmm-ha/mysql-", resource, ".mond");
 }
 
+namespace {
+
+void end_lease_of_start(const simulation::Host& host)
+{
+    auto& scheduler = simulation::world().scheduler;
+    if (auto* process = scheduler.find(host.start_lease)) {
+        scheduler.kill(*process);
+    }
+}
+
+} // namespace
+
+Result<> begin_lease(const ocf::Call& call)
+{
+    auto& world = simulation::world();
+    auto& host = world.here();
+    if (!world.rules.fences_by_lease || (host.mond && host.mond->runs()) ||
+        world.scheduler.find(host.start_lease) != nullptr) {
+        return {};
+    }
+    const auto renew = [call, &settings = world.configuration.settings] {
+        mond::keep_host_lease(call, settings, [] { return true; });
+    };
+    host.start_lease = world.scheduler.start(start_lease_name, &host, renew).number;
+    const bool has_lease =
+        wait_for(call.deadline.within(first_lease_budget), std::chrono::milliseconds(20), [&] {
+            return read_host_lease(call.environment.resource).left(uptime_ms()).count() > 0;
+        });
+    return has_lease ? Result<>() : Error{Errc::timeout, "this host has got no lease"};
+}
+
 void start_mond(const ocf::Call& call, bool /*tell_missing*/)
 {
     auto& host = simulation::world().here();
+    end_lease_of_start(host);
     if (!host.mond || !host.mond->runs()) {
         host.mond = std::make_shared<simulation::Mond>(host, call);
     }
@@ -180,6 +214,7 @@ void start_mond(const ocf::Call& call, bool /*tell_missing*/)
 Result<> end_mond(const std::string& /*resource*/, Deadline /*deadline*/)
 {
     auto& host = simulation::world().here();
+    end_lease_of_start(host);
     if (host.mond) {
         host.mond->finish();
         host.mond.reset();

@@ -49,21 +49,15 @@ instance_on(const ClusterStatus& status, const std::string& resource, const std:
 }
 
 /// Pacemaker lists nothing for a node that it has not seen since the cluster started.
-bool may_have_address(
-    const ClusterView& view, const ResourceDefinition& database, const ClusterNode& node)
+bool may_serve(const ClusterView& view, const ResourceDefinition& database, const ClusterNode& node)
 {
     const auto is_address_there = [&](const ResourceInstance& each) {
         return each.agent == "ocf:mmm:vip" && contains(each.nodes, node.name);
     };
     const auto voters = split(value_of(database.parameters, "voters"), ", \t");
-    return std::ranges::any_of(view.status.instances, is_address_there) ||
-           (node.unclean && !node.is_expected && !contains(voters, node.name));
-}
-
-bool may_serve(const ClusterView& view, const ResourceDefinition& database, const ClusterNode& node)
-{
     return instance_on(view.status, database.id, node.name) != nullptr ||
-           may_have_address(view, database, node);
+           std::ranges::any_of(view.status.instances, is_address_there) ||
+           (node.unclean && !node.is_expected && !contains(voters, node.name));
 }
 
 } // namespace
@@ -91,7 +85,7 @@ std::string obstacle_to_lease(const ClusterConfiguration& configuration)
     return {};
 }
 
-Result<std::optional<LeaseFencing>> plan_lease_fencing(
+Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     const ClusterView& view,
     const ResourceDefinition& database,
     const std::optional<WriterRecord>& last,
@@ -102,7 +96,7 @@ Result<std::optional<LeaseFencing>> plan_lease_fencing(
         return Error{Errc::refused, "it is no node of the cluster"};
     }
     if (!may_serve(view, database, *lost)) {
-        return std::optional<LeaseFencing>();
+        return std::optional<std::vector<std::string>>();
     }
     if (last && last->writer == target) {
         if (auto why = why_writer_commits_alone(*last); !why.empty()) {
@@ -115,7 +109,7 @@ Result<std::optional<LeaseFencing>> plan_lease_fencing(
                            ? nullptr
                            : instance_on(view.status, database.id, writer->name);
     const bool has_other_writer = open != nullptr && open->role == InstanceRole::promoted;
-    LeaseFencing plan{.needs_lease = !has_other_writer || may_have_address(view, database, *lost)};
+    std::vector<std::string> hosts;
     for (const auto& node : view.status.nodes) {
         const bool has_left =
             !view.configuration.permanent(node.name, attribute_name("gone", database.id)).empty();
@@ -128,10 +122,10 @@ Result<std::optional<LeaseFencing>> plan_lease_fencing(
                 Errc::refused, cat(node.name, " is lost too, and may go on replicating with it")};
         }
         if (instance_on(view.status, database.id, node.name) != nullptr) {
-            plan.hosts.push_back(node.name);
+            hosts.push_back(node.name);
         }
     }
-    return std::optional(plan);
+    return std::optional(hosts);
 }
 
 } // namespace mmm::model

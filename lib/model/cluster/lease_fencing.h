@@ -22,15 +22,10 @@ bool is_lease_device(const ResourceDefinition& resource);
 /// speaks against it.
 std::string obstacle_to_lease(const ClusterConfiguration& configuration);
 
-struct LeaseFencing {
-    std::vector<std::string> hosts = {}; ///< that must stop replicating with the lost one
-    /// False for a replica without an address, such as one that was still starting.
-    bool needs_lease = true;
-};
-
-/// Nothing if the database does not run on `target`. `last` is the database's last term.
+/// Returns the hosts that must stop replicating with `target`; nothing if the database does not run
+/// there. `last` is the database's last term.
 /// Errors: refused, with the reason.
-Result<std::optional<LeaseFencing>> plan_lease_fencing(
+Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     const ClusterView& view,
     const ResourceDefinition& database,
     const std::optional<WriterRecord>& last,

@@ -54,8 +54,7 @@ struct FencingByLease : testing::Test {
         if (!plan) {
             return plan.error().message;
         }
-        return *plan ? ((*plan)->needs_lease ? "asks " : "only orders ") + join((*plan)->hosts, " ")
-                     : "nothing runs there";
+        return *plan ? "asks " + join(**plan, " ") : "nothing runs there";
     }
 
     ClusterView view;
@@ -94,10 +93,10 @@ TEST_F(FencingByLease, IsNotHeldUpByTwoLostReplicasOfAWriterThatGoesOn)
 {
     term.alone_since = 1;
     lose("s1");
-    EXPECT_EQ(plan_for("M2"), "only orders M1 s2");
+    EXPECT_EQ(plan_for("M2"), "asks M1 s2");
 }
 
-TEST_F(FencingByLease, NeedsTheLeaseOfAReplicaThatHasAnAddressOrMayBePromoted)
+TEST_F(FencingByLease, AsksOnlyHostsWhoseServerRuns)
 {
     auto& address = view.status.instances.emplace_back();
     address.agent = "ocf:mmm:vip";
