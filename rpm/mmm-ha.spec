@@ -12,6 +12,10 @@
 %bcond_without check
 # --with own_toolchain takes GCC and CMake from PATH, where the system's packages are too old.
 %bcond_with own_toolchain
+%if %{with own_toolchain}
+%global __cmake cmake
+%global __ctest ctest
+%endif
 
 Name:           mmm-ha
 Version:        0.6.0

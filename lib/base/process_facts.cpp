@@ -28,7 +28,13 @@ std::vector<std::filesystem::path> entries_of_proc(const std::string& directory)
 ProcessStat parse_process_stat(std::string_view text)
 {
     // Counted behind the name, which may have any characters.
-    enum Field : std::size_t { state, parent, user_time = 11, system_time, start_time = 19 };
+    enum Field : std::size_t {
+        state = 0,
+        parent = 1,
+        user_time = 11,
+        system_time = 12,
+        start_time = 19
+    };
 
     const auto begin = text.find('(');
     const auto end = text.rfind(')');

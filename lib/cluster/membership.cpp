@@ -85,7 +85,7 @@ Result<Membership> Membership::follow()
     const auto connected = ::quorum_model_initialize(
         &tracker->handle,
         QUORUM_MODEL_V1,
-        static_cast<quorum_model_data_t*>(static_cast<void*>(&callbacks)),
+        reinterpret_cast<quorum_model_data_t*>(&callbacks),
         &type,
         tracker.get());
     if (connected != CS_OK) {

@@ -9,6 +9,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 
+#include <algorithm>
 #include <array>
 
 namespace mmm::mysql {

@@ -81,7 +81,7 @@ void ControlDeclaration::add_show_and_checks()
     auto& checks = only_reads(
         add_of_mmm(Verb::checks, {"checks [<host>|all [<check>|all]]", "show checks status"}));
     command::Words check_names{"all"};
-    check_names.append_range(model::check_names);
+    check_names.insert(check_names.end(), model::check_names.begin(), model::check_names.end());
     add_argument(checks, "host", hosts({"all"}));
     add_argument(checks, "check").suggests_words(check_names);
     add_json(checks);

@@ -34,10 +34,8 @@ void watch_addresses(const std::string& node)
     const Fd events(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_ROUTE));
     const sockaddr_nl groups{
         AF_NETLINK, 0, 0, RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR};
-    if (!netlink || ::bind(
-                        events.get(),
-                        static_cast<const sockaddr*>(static_cast<const void*>(&groups)),
-                        sizeof(groups)) != 0) {
+    if (!netlink || !events.valid() ||
+        ::bind(events.get(), reinterpret_cast<const sockaddr*>(&groups), sizeof(groups)) != 0) {
         log::info(system_error("watch the host's addresses").message);
         return;
     }

@@ -126,6 +126,7 @@ int complain(std::string_view why)
 
 } // namespace
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Pacemaker takes a crash for a failed fencing
 int main(int argc, char** argv)
 {
     const std::span all(argv, static_cast<std::size_t>(argc));

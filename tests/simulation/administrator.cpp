@@ -295,8 +295,7 @@ bool accept_loss(const std::vector<Host*>& hosts)
     auto& now = world();
     const auto refused = std::ranges::find_if(hosts, [](const Host* host) {
         // mmm_control knows only the refusals of hosts whose servers run.
-        return host->database.listens() &&
-               told_refusal(*host).find("--accept-loss") != std::string::npos;
+        return host->database.listens() && told_refusal(*host).contains("--accept-loss");
     });
     if (refused == hosts.end()) {
         return false;

@@ -121,7 +121,7 @@ bool may_have_failed_in_parallel(const ServerFacts& replica)
     }
     const auto found = diagnose(replica);
     return !has_logged_next_gtid(replica) && found.repair != Repair::fetch_again &&
-           !(found.defect && found.defect->kind == Defect::Kind::damage);
+           (!found.defect || found.defect->kind != Defect::Kind::damage);
 }
 
 bool needs_look_at_workers(const ServerFacts& replica, const WorkerWatch& watch)

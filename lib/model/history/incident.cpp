@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 namespace mmm::model {
 
@@ -58,8 +59,7 @@ incident_of(const std::vector<HistoryEntry>& entries, std::uint64_t number)
     }
     std::ranges::stable_sort(told, {}, time_of_entry);
     // A restored cluster counts anew.
-    const auto at = std::find_if(
-        moves.rbegin(), moves.rend(), [&](const auto* each) { return each->number == number; });
+    const auto at = std::ranges::find(moves | std::views::reverse, number, &MoveEntry::number);
     if (at == moves.rend()) {
         const bool is_next = number == (moves.empty() ? 1 : moves.back()->number + 1);
         std::erase_if(told, [&](const HistoryEntry& each) {

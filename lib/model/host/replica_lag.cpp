@@ -3,6 +3,7 @@
 #include "lib/model/host/replica_lag.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace mmm::model {
@@ -58,7 +59,7 @@ LagBounds WritersTrail::measure(const ServerFacts& replica, std::int64_t now_ms)
 {
     // From the newest: after a reset of the writer's log, the older marks are never reached.
     const auto applied =
-        std::find_if(unapplied_.rbegin(), unapplied_.rend(), [&](const Mark& mark) {
+        std::ranges::find_if(unapplied_ | std::views::reverse, [&](const Mark& mark) {
             return mark.position.is_applied_by(replica);
         });
     if (applied != unapplied_.rend()) {

@@ -15,6 +15,7 @@
 #include "lib/model/term/final_position.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace mmm::model {
 
@@ -179,10 +180,9 @@ private:
     {
         auto& rules = inputs_.rules;
         const auto& self = inputs_.self.name;
-        std::vector<TermMark> seen;
-        for (const auto& [host, report] : rules.reports) {
-            seen.push_back(report.last_term);
-        }
+        const auto seen = std::ranges::to<std::vector>(
+            rules.reports | std::views::values |
+            std::views::transform([](const auto& report) { return report.last_term; }));
         auto last = find_last_term(stored.terms, stored.epoch, resource_, seen);
         rules.record = std::move(last.record);
         rules.records = last.records;

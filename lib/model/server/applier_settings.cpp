@@ -83,9 +83,8 @@ ServerOptions options_of_site(std::string_view defaults, std::string_view own)
     }
     auto options = list_options(defaults);
     for (const auto& ours : list_options({}, lines)) {
-        if (const auto last = std::find(options.rbegin(), options.rend(), ours);
-            last != options.rend()) {
-            options.erase(std::prev(last.base()));
+        if (const auto last = std::ranges::find_last(options, ours); !last.empty()) {
+            options.erase(last.begin());
         }
     }
     return by_name(options);

@@ -90,7 +90,7 @@ std::optional<PageId> parse_page_line(std::string_view line)
 PageRuns sum_up_pages(std::vector<PageId> pages, std::size_t most)
 {
     std::ranges::sort(pages);
-    pages.erase(std::unique(pages.begin(), pages.end()), pages.end());
+    pages.erase(std::ranges::unique(pages).begin(), pages.end());
     const auto bridged = widest_bridged_gap(pages, most / 2);
     PageRuns runs;
     for (const auto& each : pages) {

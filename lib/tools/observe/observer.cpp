@@ -54,7 +54,7 @@ begin_queries(model::Observation& seen, const AskServer& ask, Deadline deadline)
 {
     std::vector<std::future<model::HostFacts>> answers;
     auto hosts = seen.roles.hosts;
-    std::stable_partition(hosts.begin(), hosts.end(), std::mem_fn(&model::Host::promoted));
+    std::ranges::stable_partition(hosts, &model::Host::promoted);
     for (const auto& host : hosts) {
         if (!host.running || !host.reachable || !seen.not_asked.empty()) {
             continue;

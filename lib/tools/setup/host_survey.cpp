@@ -265,7 +265,7 @@ private:
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
                 return std::ranges::contains(lines, account);
             });
-        situation_.lets_agent_in = bool(host_.run(
+        situation_.lets_agent_in = static_cast<bool>(host_.run(
             {std::string(db::without_login_paths),
              installation_.client,
              "--defaults-file=/dev/stdin",

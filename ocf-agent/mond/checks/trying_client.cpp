@@ -143,7 +143,7 @@ void ClientTries::try_writer(const db::Account& agent, const std::vector<std::st
         }
     }
     try_application(way, at_host.server_id);
-}
+} // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): std::function frees what it has taken
 
 void ClientTries::try_application(const std::string& address, const std::string& server_id)
 {

@@ -12,6 +12,8 @@
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/site_environment.h"
 
+#include <algorithm>
+
 namespace mmm::mysql {
 
 namespace {

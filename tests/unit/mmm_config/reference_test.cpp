@@ -40,7 +40,7 @@ void expect_reference(const std::string& name, const std::string& table)
 
 bool mentions(std::string_view text, std::string_view words)
 {
-    return text.find(words) != std::string_view::npos;
+    return text.contains(words);
 }
 
 /// Most long descriptions repeat the summary. It is needed before one that begins with a value

@@ -46,6 +46,7 @@ void check_drift(Review& at)
     std::vector<std::string> recent;
     for (const auto& [name, values] : values_by_setting(at)) {
         std::vector<std::string> parts;
+        parts.reserve(values.hosts.size());
         for (const auto& [value, hosts] : values.hosts) {
             parts.push_back(cat("\"", printable(value), "\" on ", join(hosts, " and ")));
         }
@@ -94,6 +95,7 @@ void check_descriptions(Review& at)
         return;
     }
     std::vector<std::string> groups;
+    groups.reserve(files.hosts.size());
     for (const auto& [digest, hosts] : files.hosts) {
         groups.push_back(join(hosts, " and "));
     }

@@ -34,11 +34,10 @@ std::vector<Finding*> take_group(std::vector<Finding*>& left)
     std::vector group{left.front()};
     left.erase(left.begin());
     for (std::size_t i = 0; i < group.size(); ++i) {
-        const auto same = std::stable_partition(left.begin(), left.end(), [&](const Finding* each) {
-            return !have_one_cause(*group[i], *each);
-        });
-        group.insert(group.end(), same, left.end());
-        left.erase(same, left.end());
+        const auto same = std::ranges::stable_partition(
+            left, [&](const Finding* each) { return !have_one_cause(*group[i], *each); });
+        group.append_range(same);
+        left.erase(same.begin(), same.end());
     }
     return group;
 }

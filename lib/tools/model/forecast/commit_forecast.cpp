@@ -6,6 +6,7 @@
 #include "lib/model/promotion/proof.h"
 #include "lib/tools/model/forecast/loss_case.h"
 
+#include <algorithm>
 #include <limits>
 
 namespace mmm::model {

@@ -149,7 +149,7 @@ std::vector<std::string> contradictions(const Assessment& judged)
     std::vector<std::string> found;
     for (const auto& [claim, denials] : opposites) {
         for (const auto& denial : denials) {
-            if (text.find(claim) != std::string::npos && text.find(denial) != std::string::npos) {
+            if (text.contains(claim) && text.contains(denial)) {
                 found.push_back(cat(claim, " / ", denial));
             }
         }
@@ -483,7 +483,7 @@ TEST(ANextStep, IsACloneOnlyForAKnownCauseAndNeverASkip)
         link.applier_errno = error;
         const auto text = all_text(assess(seen, time_as_number));
         ASSERT_THAT(text, testing::Not(HasSubstr("skip")));
-        if (text.find("mmm_clone") != std::string::npos) {
+        if (text.contains("mmm_clone")) {
             cloned.insert(error);
         }
     }
