@@ -74,8 +74,7 @@ LeaseKeeper::LeaseKeeper(
     const mysql::Settings& settings,
     const ClusterPolicy& policy,
     Server server)
-    : loop_(loop)
-    , call_(call)
+    : call_(call)
     , settings_(settings)
     , policy_(policy)
     , server_(std::move(server))

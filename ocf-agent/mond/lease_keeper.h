@@ -56,7 +56,6 @@ private:
     void closed(const Message& message);
     void kill(const std::string& why);
 
-    EventLoop& loop_;
     const ocf::Call& call_;
     const mysql::Settings& settings_;
     const ClusterPolicy& policy_;

@@ -54,8 +54,7 @@ void ask_on(int socket, std::atomic<std::int64_t>& quorate_at)
 } // namespace
 
 QuorumWatch::QuorumWatch(EventLoop& loop, Answered answered)
-    : loop_(loop)
-    , answered_(std::move(answered))
+    : answered_(std::move(answered))
     , task_(loop)
     , again_(loop)
 {

@@ -39,7 +39,6 @@ private:
     void heard(const Message& message);
     void ended();
 
-    EventLoop& loop_;
     Answered answered_;
     /// Written by the child and read here, so that no message wakes the daemon while all is well.
     SharedMemory<Moment> quorate_at_;
