@@ -116,16 +116,13 @@ void add_lease_device(HostChange& change)
 
 /// True if the node has no levels, or only ours, which lack one of the `devices`.
 bool needs_levels(
-    const std::vector<model::FencingLevel>& levels,
-    const std::vector<std::string>& devices,
-    bool has_lease)
+    const std::vector<model::FencingLevel>& levels, const std::vector<std::string>& devices)
 {
     const bool are_ours = std::ranges::all_of(levels, [&](const model::FencingLevel& level) {
         return level.id.starts_with(own_levels) && level.devices.size() == 1 &&
                contains(devices, level.devices.front());
     });
-    return devices.size() > 1 &&
-           (levels.empty() || (has_lease && are_ours && levels.size() < devices.size()));
+    return devices.size() > 1 && are_ours && levels.size() < devices.size();
 }
 
 /// In one step: a first level alone would take the watchdog away.
@@ -211,8 +208,10 @@ void plan_fencing(
     const bool has_watchdog = model::watchdog_of(config).has_value();
     const bool has_lease = wants_lease_fencing(config, current, fencing_later);
     std::string lease;
+    std::vector<std::string> removed;
     for (const auto& device : configuration.resources) {
         if (model::is_lease_device(device) && !has_lease) {
+            removed.push_back(device.id);
             change.lines.push_back(cat("- fencing device ", device.id));
             change.before.push_back(
                 {cat("remove the fencing device ", device.id),
@@ -234,8 +233,9 @@ void plan_fencing(
         if (has_watchdog) {
             devices.emplace_back(model::watchdog_device);
         }
-        if ((has_lease || has_watchdog) &&
-            needs_levels(model::levels_of(configuration, node.name), devices, has_lease)) {
+        auto levels = model::levels_of(configuration, node.name);
+        std::erase_if(levels, [&](const auto& level) { return level.devices == removed; });
+        if ((has_lease || has_watchdog) && needs_levels(levels, devices)) {
             add_levels(node.name, devices, change);
         }
     }

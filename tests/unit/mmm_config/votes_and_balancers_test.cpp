@@ -214,6 +214,25 @@ TEST_F(AWatchdog, StandsBehindTheLeaseAndTheDevicesAlsoInLevelsOfAnEarlierVersio
             "+ fencing levels of s: mmm-lease, then watchdog"));
 }
 
+TEST_F(AWatchdog, StandsBehindADeviceThatComesAsTheLeaseGoes)
+{
+    const auto command = parse_command_line(
+        split("new --masters M1=10.0.0.1,M2=10.0.0.2 --slaves s=10.0.0.3 --watchdog /dev/watchdog"),
+        "1");
+    wanted = wanted_by(
+        cat("fence_by_lease no\n",
+            description_text(std::get<CreateDescription>(*command).cluster, {"a", "r", "secret"})));
+    current.resources = {
+        {"ipmi", "stonith:fence_ipmilan", {{"pcmk_host_list", "M1"}}},
+        {"mmm-lease", "stonith:fence_mmm_lease"}};
+    current.fencing_levels = {
+        {.index = 1, .devices = {"mmm-lease"}, .node = "M1", .id = "mmm-level-M1-1"},
+        {.index = 2, .devices = {"watchdog"}, .node = "M1", .id = "mmm-level-M1-2"}};
+    EXPECT_THAT(
+        fencing_steps(wanted, current),
+        ElementsAre("- fencing device mmm-lease", "+ fencing levels of M1: ipmi, then watchdog"));
+}
+
 TEST(TheLease, IsAddedToPowerDevicesOnlyOnRequestAndNeverWithoutAThirdNode)
 {
     const auto with_line = [](const std::string& line) {
