@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 4.4)
 
 # The only place where the version stands.
-project(mmm-ha VERSION 0.6.0 LANGUAGES CXX
+project(mmm-ha VERSION 0.7.0 LANGUAGES CXX
     DESCRIPTION "MySQL and MariaDB master-master replication high availability for Pacemaker")
 
 include(CTest)

@@ -18,7 +18,7 @@
 %endif
 
 Name:           mmm-ha
-Version:        0.6.0
+Version:        0.7.0
 Release:        1%{?dist}
 Summary:        MySQL and MariaDB master-master high availability - all parts
 License:        GPL-2.0-or-later
@@ -320,6 +320,9 @@ fi
 %{_unitdir}/mmm-health.service
 
 %changelog
+* Wed Jan 06 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.7.0-1
+- CHANGELOG.md says what is new, and what to do after the upgrade.
+
 * Mon Jan 04 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.6.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
