@@ -11,9 +11,9 @@ from lint.tree import Tree
 from other_build import fail_over, run
 from support.stage import CLEAN_ENV, REPOSITORY
 
+PATH = ":".join([*(os.path.dirname(shutil.which(tool)) for tool in ("g++", "cmake")), CLEAN_ENV["PATH"]])
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups",
-             "env", "--ignore-environment", *(f"{name}={value}" for name, value in CLEAN_ENV.items()),
-             f"PATH={os.path.dirname(shutil.which('g++'))}:{os.path.dirname(shutil.which('cmake'))}:{CLEAN_ENV['PATH']}")
+             "env", "--ignore-environment", *(f"{name}={value}" for name, value in CLEAN_ENV.items()), f"PATH={PATH}")
 
 
 def commands():

@@ -43,7 +43,8 @@ class AHealthyCluster(Leaving):
             self.assertIn(f"clients must now write to {writer} ({ADDRESSES[writer]}, port 3306)", self.leave("--yes"))
         self.assert_plain(writer)
         self.assert_nothing_lost(run)
-        self.assertNotRegex(self.run_on("M1", "cibadmin", "--query", "--scope", "configuration"), 'provider="mmm"|fence_mmm')
+        configuration = self.run_on("M1", "cibadmin", "--query", "--scope", "configuration")
+        self.assertNotRegex(configuration, 'provider="mmm"|fence_mmm')
         self.assertNotIn("mmm_lease", self.run_on(writer, "nft", "list", "tables"))
 
 

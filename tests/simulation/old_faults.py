@@ -80,7 +80,7 @@ OLD_FAULTS = (
     OldFault(
         "silent-hosts-are-ignored",
         "a master is promoted while a host that may have acknowledged more does not answer",
-        ((PROOF, "return matters ? std::optional(Gap{", "return matters && host.empty() ? std::optional(Gap{"),)),
+        ((PROOF, "return matters ? std::optional(", "return matters && host.empty() ? std::optional("),)),
     OldFault(
         "nothing-is-rolled-back",
         "a crashed writer keeps what nobody had acknowledged, and is set apart",
