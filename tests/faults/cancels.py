@@ -134,7 +134,7 @@ def cancels_on_a_healthy_cluster(scene):
     """An impatient client cancels most of its writes while the replicas work: that is no trouble."""
     scene.writes_for(10)
     scene.note(scene.sql(scene.writer_, "SHOW STATUS LIKE 'Rpl_semi_sync_master_no_tx'"))
-    scene.note(f"{scene.lab('logs', scene.writer_).count('a commit was killed')} records in this lab")
+    scene.note(f"{scene.lab('logs', scene.writer_).count('a commit that was killed')} records in this lab")
     scene.why_is_silent_on("only one copy", 10)
 
 

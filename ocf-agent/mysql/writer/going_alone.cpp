@@ -321,8 +321,8 @@ Result<bool> record_killed_commits(const ocf::Call& call, const Settings& settin
     if (!(*term)->is_alone() || told == wanted.end() || told->second.empty()) {
         RETURN_IF_ERROR(record_alone(call, settings));
         log::warning(
-            "a commit was killed while it waited for a replica, and MariaDB has confirmed "
-            "it: no other host is promoted until a replica has that commit");
+            "MariaDB may have confirmed a commit that was killed while it waited for a replica: "
+            "no other host is promoted until a replica is seen to have all commits");
         update_agent_state(resource, [&](AgentState& state) {
             want_if_any(model::attribute_name("alone", resource), cat(wall_clock()), state);
         });
