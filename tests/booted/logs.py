@@ -10,7 +10,8 @@ BLAME = re.compile(r"NOTICE: .*(from ONLINE to REPLICATION_FAIL|is flapping)")
 # An emulated host is slow, and may say so.
 SLOWNESS = (r"WARNING: .*(did not (end|finish) in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
             r"WARNING: this host missed the notification that \w+ is the writer", r"WARNING: not checked: ",
-            r"WARNING: commits wait for a replica, and the cluster does not answer")
+            r"WARNING: commits wait for a replica, and the cluster does not answer",
+            r"WARNING: MariaDB may have confirmed a commit that was killed")
 WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting",
                    r"commits of clients waited for a semi-sync acknowledgement, although a replica had received them")
 RECOVERY = (r"crash recovery rolled back", r"closed a stale connection from", r"a failover needs a new login to .*Can't connect")
@@ -23,6 +24,8 @@ TRUE_AFTER = {
     "lost": (*POWER, *WITHOUT_REPLICA),
     "cut": (r"corosync has not answered|has (had )?no quorum", r"could not make the server read-only, killing it instead",
             r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
+    "fenced": (r"the host may have been fenced", r"the server has to start anew", r"making the writer read-only",
+               r"the lease has run out"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
     "accepted": (r"may lack transactions that it acknowledged", r"does not answer and may hold",
                  r"the promotion is waiting", r"quarantined: "),

@@ -4,6 +4,7 @@
 import contextlib
 import os
 import signal
+import socket
 import subprocess
 import sys
 
@@ -87,6 +88,7 @@ class Machine:
              "-device", f"virtio-net-pci,netdev=net,romfile=,mac={mac_address(self.name)}",
              "-device", "i6300esb", "-action", "watchdog=reset",
              "-chardev", f"file,id=console,path={self.path('console')},append=on", "-serial", "chardev:console",
+             "-monitor", f"unix:{self.path('monitor')},server=on,wait=off",
              "-pidfile", self.path("pid"), "-daemonize"])
 
     def _signal(self, number):
@@ -103,6 +105,21 @@ class Machine:
 
     def freeze(self):
         self._signal(signal.SIGSTOP)
+
+    @contextlib.contextmanager
+    def paused(self):
+        """As for a snapshot. Unlike after freeze(), the machine's clocks and its watchdog do not count that time."""
+        with socket.socket(socket.AF_UNIX) as monitor, monitor.makefile("rw") as dialogue:
+            def order(command, state):
+                print(command, "info status", sep="\n", file=dialogue, flush=True)
+                if state not in next(line for line in dialogue if "VM status" in line):
+                    raise LabError(f"{self.name} is not {state}")
+            monitor.connect(self.path("monitor"))
+            order("stop", "paused")
+            try:
+                yield
+            finally:
+                order("cont", "running")
 
     def start_controller(self):
         """OpenIPMI's simulator, which runs this file for the power."""

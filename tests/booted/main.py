@@ -55,7 +55,7 @@ def judge(site, scenario, writes, run):
     run.acknowledged, run.lost, run.duplicated = len(log.acknowledged), len(found.lost), len(found.duplicated)
     run.interruption, run.two_writers, run.samples = round(log.interruption()[0]), writes.two_writers, writes.samples
     run.broken += [line for line in wrong if not (scenario.may_lose and line.endswith("writes lost"))]
-    run.broken += ["two servers were writable"] if run.two_writers else []
+    run.broken += ["two servers were writable"] if run.two_writers and not scenario.may_show_two else []
 
 
 def play(site, scenario):

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What is done to the machines, each under writes."""
+import concurrent.futures
 import os
 import re
 import tempfile
@@ -11,7 +12,7 @@ import urllib.request
 import packages
 from mmmlab.base import LabError, wait_until
 
-from booted import image, network, readme
+from booted import clients, image, network, readme
 from booted.sites import on_each
 
 APPARMOR_PROFILE = os.path.join(os.path.dirname(os.path.realpath(__file__)), "usr.sbin.mariadbd")
@@ -25,11 +26,12 @@ class Scenario(typing.NamedTuple):
     events: tuple         # what makes lines of the logs true: see logs.py
     three: bool
     may_lose: bool
+    may_show_two: bool    # a fenced server says for a moment that it is writable
 
 
-def scenario(*events, three=True, may_lose=False):
+def scenario(*events, three=True, may_lose=False, may_show_two=False):
     def add(act):
-        SCENARIOS.append(Scenario(act.__name__.replace("_", "-"), act, events, three, may_lose))
+        SCENARIOS.append(Scenario(act.__name__.replace("_", "-"), act, events, three, may_lose, may_show_two))
         return act
     return add
 
@@ -239,9 +241,26 @@ def the_writer_is_shut_down(site, writes, writer):
     writer.power_on()
 
 
+@scenario("lost", "cut", "fenced", may_show_two=True)
+def the_writer_is_paused_and_resumed(site, writes, writer):
+    """It is fenced by its lease, which goes on when the machine resumes. Only the replicas keep it from confirming."""
+    with (clients.connect(writer.address, 60) as connection, connection.cursor() as cursor,
+          concurrent.futures.ThreadPoolExecutor() as pool):
+        cursor.execute("CREATE TABLE IF NOT EXISTS paused (id INT AUTO_INCREMENT PRIMARY KEY)")
+        with writer.paused():
+            other = expect_move(site, writes, writer, "failover")
+            insert = pool.submit(cursor.execute, "INSERT INTO paused VALUES ()")
+        expect(isinstance(insert.exception(), clients.SQL_ERRORS), "the fenced writer has confirmed a commit")
+    site.wait_for_servers([writer])
+    expect(site.wait_until_online() == other.name, "the fenced host has taken the writer's role back")
+    site.type(other, "mmm_control history")
+    site.type(writer, "systemctl reset-failed 'mariadb*'")  # as docs/migration.md says of a server that systemd started
+
+
 @scenario("lost")
 def the_writers_power_is_pulled(site, writes, writer):
     """The cluster fences the machine by IPMI, which switches it on again."""
+    site.fence_by_ipmi_first()
     writer.pull_power()
     expect_move(site, writes, writer, "failover")
 
@@ -249,6 +268,7 @@ def the_writers_power_is_pulled(site, writes, writer):
 @scenario("lost")
 def the_writers_controller_is_lost_with_it(site, writes, writer):
     """IPMI does not answer, so the second fencing level, the watchdog, takes over."""
+    site.fence_by_ipmi_first()
     with network.silenced(writer.controller_port):
         writer.pull_power()
         other = expect_move(site, writes, writer, "failover")
@@ -259,6 +279,7 @@ def the_writers_controller_is_lost_with_it(site, writes, writer):
 
 @scenario("lost")
 def the_writer_freezes_with_ipmi(site, writes, writer):
+    site.fence_by_ipmi_first()
     boot = writer.boot_id()
     writer.freeze()
     other = expect_move(site, writes, writer, "failover")

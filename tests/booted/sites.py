@@ -101,6 +101,10 @@ class Site:
                   f"cipher=3 username=admin password=secret disable_timeout=false pcmk_host_list={host.name} pcmk_reboot_timeout=300s "
                   "op start timeout=120s monitor interval=1h timeout=120s"))
 
+    def fence_by_ipmi_first(self):
+        """README's cluster has the lease as its first level, which switches no machine off or on."""
+        self.hosts[0].type("! crm_resource --resource mmm-lease --query-xml || pcs stonith delete mmm-lease")
+
     def start_own_replication(self):
         """M1 is a primary and M2 its replica, both under Debian's unit. slave1 stays empty."""
         primary, replica = self.hosts[:2]
@@ -123,6 +127,7 @@ class Site:
             self.type_again_if_told(self[step.host], command if self.three else pair)
         if self.three:
             self.add_fencing_devices()
+            self.type(self.hosts[0], "mmm_config apply")  # gives them their levels
         self.wait_until_online()
         for name, value in PARAMETERS.items():
             self.hosts[0].type(f"crm_resource --resource mysql --set-parameter {name} --parameter-value {value}")
