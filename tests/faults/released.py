@@ -15,16 +15,16 @@ AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 
 
-def released_stage(release=RELEASE):
+def released_stage():
     """Built once from the repository's history, and kept beside the lab's servers. MMM_RELEASED_STAGE names a stage that is there."""
     if given := os.environ.get("MMM_RELEASED_STAGE"):
         return given
-    checkout = os.path.join(servers_directory(), f"mmm-ha-{release}")
+    checkout = os.path.join(servers_directory(), f"mmm-ha-{RELEASE}")
     os.makedirs(checkout, exist_ok=True)
     with open(f"{checkout}.lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         subprocess.run(["sh", "-c", 'test -e build/stage/usr/sbin/mmm_control || { git -C "$1" archive "$2" | tar -x && tests/build; }',
-                        "sh", REPOSITORY, release], cwd=checkout, check=True, capture_output=True,
+                        "sh", REPOSITORY, RELEASE], cwd=checkout, check=True, capture_output=True,
                        env={**os.environ, "PATH": CLEAN_ENV["PATH"]})  # by Debian's compiler, as it was released
     return os.path.join(checkout, "build", "stage")
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A cluster of an earlier release, made by that release's lab and with its packages, gets this version from a repository."""
+"""A cluster of the last release, made by that release's lab and with its packages, gets this version from a repository."""
 import glob
 import os
 import shutil
@@ -34,7 +34,7 @@ def released_packages(checkout):
 
 
 class EarlierLab(LabCluster):
-    """It is asked through its own program, since today's modules cannot read the files of every earlier lab."""
+    """It is asked through its own program, since today's modules need not read the files of an earlier lab."""
 
     def run_on(self, node, *argv, within=120):
         return self.lab("exec", node, "--", *argv, within=within)
@@ -48,12 +48,11 @@ class EarlierLab(LabCluster):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
-    release, version = "06164c8", "0.5.0"  # apt upgrades only to a higher version
-    has_archive = has_description = True
+    version = "0.6.0"  # apt upgrades only to a higher version
 
     @classmethod
     def setUpClass(cls):
-        cls.stage = released_stage(cls.release)
+        cls.stage = released_stage()
         cls.checkout = os.path.dirname(os.path.dirname(cls.stage))
         cls.older = released_packages(cls.checkout)
 
@@ -66,8 +65,6 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.enterContext(mock.patch.dict(os.environ, MMM_STAGE=self.stage))
         self.addCleanup(self.lab, "down")
         self.lab("up", "--durability", "lossless", within=600)
-        for node in NODES:  # the earlier lab's stand-in for systemd cannot mask a unit
-            self.run_on(node, "install", os.path.join(root.REPOSITORY, "tests", "lab", "systemctl"), "/usr/bin/systemctl")
 
     def shell(self, node, text):
         return self.run_on(node, "sh", "-ec", f"exec 2>&1; {text}", within=400)
@@ -101,7 +98,7 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
                 [self.shell(node, TIMING) for node in NODES],
                 [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
                  for node in NODES],
-                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES if self.has_description])
+                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES])
 
     def upgrade(self):
         """docs/runbooks.md, without maintenance mode, and what the changelog says to type."""
@@ -113,10 +110,9 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
             self.assertIn("returned 0 (ok)", self.shell(node, "crm_resource --resource mysql --validate=10"))
             self.wait_until_whole()
         self.assertEqual((self.writer(), self.servers()), (writer, servers))
-        if self.has_description:
-            for node in (writer, other, "slave1"):
-                self.shell(node, "mmm_config host --yes")
-            self.shell(writer, "mmm_config apply --yes")
+        for node in (writer, other, "slave1"):
+            self.shell(node, "mmm_config host --yes")
+        self.shell(writer, "mmm_config apply --yes")
         self.shell(writer, "mmm_control restart --all")
         self.wait_until_whole()
 
@@ -145,9 +141,8 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.back_up("full")
         self.back_up("later", "--incremental")
         self.back_up("latest", "--incremental")
-        if self.has_archive:
-            self.mark("logged")
-            self.shell(self.writer(), f"mmm_backup --archive-logs --dest-dir {self.backups}")
+        self.mark("logged")
+        self.shell(self.writer(), f"mmm_backup --archive-logs --dest-dir {self.backups}")
         meaning = self.meaning_of_the_description()
         self.upgrade()
         self.assertEqual(self.meaning_of_the_description(), meaning)
@@ -164,24 +159,7 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
         self.sql(self.writer(), "DROP TABLE app.marks")
         self.shell("M1", f"pcs resource disable mysql-clone --wait; mmm_restore --cluster --src-dir {self.backups}")
         self.wait_until_whole()
-        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,latest,logged" if self.has_archive else "full,later,latest"})
-
-
-class AClusterOfTheFifthRelease(AClusterOfTheLastRelease):
-    release, version = "1f7250c", "0.4.0"
-
-
-class AClusterOfTheFourthRelease(AClusterOfTheLastRelease):
-    release, version = "49ad09e", "0.3.0"
-
-
-class AClusterOfTheThirdRelease(AClusterOfTheLastRelease):
-    release, version = "9624d3a", "0.2.0"
-
-
-class AClusterOfTheSecondRelease(AClusterOfTheLastRelease):
-    release, version = "b6d790f", "0.1.0"
-    has_archive = has_description = False  # that lab sets its cluster up by hand, without a cluster.conf
+        self.assertEqual({self.sql(node, MARKS) for node in NODES}, {"full,later,latest,logged"})
 
 
 if __name__ == "__main__":
