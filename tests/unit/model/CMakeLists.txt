@@ -18,6 +18,7 @@ mmm_unit_test(model_host_test
         host/host_reason_test.cpp host/host_report_test.cpp host/host_state_property_test.cpp
         host/beforehand_test.cpp host/check_schedule_test.cpp host/operator_request_test.cpp host/unreached_server_test.cpp
         host/client_tries_test.cpp host/client_troubles_test.cpp host/replica_lag_test.cpp host/backlog_watch_test.cpp host/slow_work_test.cpp
+        host/data_standing_test.cpp host/known_backups_test.cpp host/reported_settings_test.cpp
     ALONE host/host_state_test.cpp host/host_transitions_test.cpp host/host_verdict_test.cpp
         host/version_standing_test.cpp host/health_test.cpp
     LIBRARIES mmm_model)

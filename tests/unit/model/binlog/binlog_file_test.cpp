@@ -336,5 +336,38 @@ TEST(ALogOfMysql, IsLeftAloneWhereRecoveryWouldNotRollBack)
     EXPECT_EQ(end_to_roll_back(log_with_three(), {}), std::nullopt) << "MariaDB does it itself";
 }
 
+TEST(TheGtidsBeforeALog, AreReadOnMariadb)
+{
+    const auto entry = [](std::uint32_t domain, std::uint32_t server, std::uint64_t sequence) {
+        return little_endian(domain, 4) + little_endian(server, 4) + little_endian(sequence, 8);
+    };
+    const auto list = little_endian(3, 4) + entry(0, 2, 9) + entry(0, 1, 7) + entry(3, 2, 1);
+    const auto before = logged_before(event(163, 1, list));
+    ASSERT_TRUE(before) << before.error().message;
+    EXPECT_EQ(before->to_text(), "0-2-9,3-2-1");
+    EXPECT_FALSE(logged_before(event(163, 1, list.substr(0, list.size() - 1))));
+}
+
+TEST(TheGtidsBeforeALog, AreReadOnMysql)
+{
+    // The end of an interval is the first number behind it.
+    const auto set = little_endian(1, 8) + std::string(16, '\x11') + little_endian(2, 8) +
+                     little_endian(1, 8) + little_endian(6, 8) + little_endian(8, 8) +
+                     little_endian(10, 8);
+    const auto before = logged_before(event(35, 1, set));
+    ASSERT_TRUE(before) << before.error().message;
+    EXPECT_EQ(before->to_text(), "11111111-1111-1111-1111-111111111111:1-5:8-9");
+    EXPECT_FALSE(logged_before(event(35, 1, set.substr(0, set.size() - 1))));
+}
+
+TEST(TheGtidsBeforeALog, AreNotGuessed)
+{
+    const auto encrypted = logged_before(event(164, 1, ""));
+    const auto without_gtids = logged_before(event(2, 1, "BEGIN"));
+    ASSERT_FALSE(encrypted || without_gtids);
+    EXPECT_EQ(encrypted.error().code, Errc::unsupported);
+    EXPECT_EQ(without_gtids.error().code, Errc::unsupported);
+}
+
 } // namespace
 } // namespace mmm::model

@@ -101,6 +101,30 @@ TEST(Damage, HasEndedAServerOnlyIfItsLastWordsSaySo)
         has_died_of_damage("7 [Warning] Access denied for user '\n" + death + "'@'web1'\n"));
 }
 
+TEST(ALock, IsATroubleOnlyIfItLasts)
+{
+    ClientTroubles troubles;
+    ClientLook look{.is_writer = true, .limit = 100};
+    look.wait = {.time = std::chrono::seconds(5), .is_for_row = true, .holder = "session 7"};
+    EXPECT_EQ(trouble_in(troubles.judge(look)), std::nullopt);
+    look.wait.time = std::chrono::seconds(6);
+    const auto doubts = troubles.judge(look);
+    ASSERT_EQ(trouble_in(doubts), Trouble::blocked);
+    EXPECT_THAT(doubts.front().cause, testing::ContainsRegex("row lock.* is in session 7"));
+}
+
+TEST(ALock, HoldsReplicationUpIfTwoLooksSeeThat)
+{
+    ClientTroubles troubles;
+    ClientLook look{.limit = 100};
+    EXPECT_EQ(trouble_in(troubles.judge(look)), std::nullopt);
+    look.applier_waits_for = "";
+    EXPECT_EQ(trouble_in(troubles.judge(look)), std::nullopt);
+    const auto doubts = troubles.judge(look);
+    ASSERT_EQ(trouble_in(doubts), Trouble::applier_blocked);
+    EXPECT_THAT(doubts.front().cause, testing::EndsWith("as behind a backup"));
+}
+
 } // namespace
 
 } // namespace mmm::model

@@ -551,5 +551,13 @@ TEST(AStandby, MayReplicateFromItsSource)
     EXPECT_TRUE(preflight_faults(set.m1, {set.m2}, {.source = {"198.51.100.1"}}).empty());
 }
 
+TEST(TheAdviceOnEngines, NamesTheTableAsAStatementNeedsIt)
+{
+    EXPECT_EQ(engines_fault({"shop.log"}).next, "ALTER TABLE shop.log ENGINE=InnoDB");
+    EXPECT_EQ(
+        engines_fault({"my@002dshop.log", "shop.b"}).next,
+        "ALTER TABLE `my-shop`.log ENGINE=InnoDB, and the same for the others");
+}
+
 } // namespace
 } // namespace mmm::model
