@@ -3,7 +3,9 @@
 """A cluster of the last release, made by that release's lab and with its packages, gets this version from a repository."""
 import glob
 import os
+import secrets
 import shutil
+import sysconfig
 import tempfile
 import time
 import unittest
@@ -29,6 +31,8 @@ def released_packages(checkout):
     folder = os.path.join(checkout, "build", "packages", "deb")
     if not glob.glob(os.path.join(folder, "*.deb")):
         own = {name: value for name, value in os.environ.items() if not name.startswith("MMM_")}
+        # That release links to libstdc++, and dpkg-shlibdeps must find Debian's before that of a newer compiler.
+        own["LD_LIBRARY_PATH"] = f"/usr/lib/{sysconfig.get_config_var('MULTIARCH')}"
         run(["tests/packages/build", "--stage"], cwd=checkout, env={**own, "GIT_CEILING_DIRECTORIES": os.path.dirname(checkout)})
     return folder
 
@@ -98,7 +102,7 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
                 [self.shell(node, TIMING) for node in NODES],
                 [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
                  for node in NODES],
-                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES])
+                [self.run_on(node, "grep", "-v", "^tls_secret ", "/etc/mmm-ha/cluster.conf") for node in NODES])
 
     def upgrade(self):
         """docs/runbooks.md, without maintenance mode, and what the changelog says to type."""
@@ -110,11 +114,18 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
             self.assertIn("returned 0 (ok)", self.shell(node, "crm_resource --resource mysql --validate=10"))
             self.wait_until_whole()
         self.assertEqual((self.writer(), self.servers()), (writer, servers))
+        secret = secrets.token_hex(16)
+        for node in NODES:
+            self.shell(node, f"sed -i '1i tls_secret {secret}' /etc/mmm-ha/cluster.conf")
         for node in (writer, other, "slave1"):
             self.shell(node, "mmm_config host --yes")
         self.shell(writer, "mmm_config apply --yes")
         self.shell(writer, "mmm_control restart --all")
         self.wait_until_whole()
+        self.shell(writer, f"mmm_control switchover {writer}")
+        self.wait_until_whole()
+        for node in NODES:
+            self.assertIn("Master_SSL_Verify_Server_Cert: Yes", self.shell(node, r"mariadb -e 'SHOW SLAVE STATUS\G'"))
 
     def fail_over(self, writes):
         writer, other = self.masters()
