@@ -110,6 +110,19 @@ StatusFact votes_fact(const ClusterSnapshot& seen)
                : StatusFact{"Votes", cat("NO QUORUM; ", fact.text), StatusLevel::critical};
 }
 
+/// "M1, M2" and the words that follow, for each set of hosts that have the same words.
+std::vector<std::string>
+name_hosts_together(const std::map<std::string, std::vector<std::string>>& hosts_by_words)
+{
+    std::vector<std::string> parts;
+    parts.reserve(hosts_by_words.size());
+    for (const auto& [words, hosts] : hosts_by_words) {
+        parts.push_back(cat(join(hosts, ", "), words));
+    }
+    std::ranges::sort(parts);
+    return parts;
+}
+
 /// Pacemaker forgets its history of fencing when all nodes stop.
 std::string
 fencing_of_hosts(const ClusterFencing& fencing, const ClusterStatus& status, LocalTime local_time)
@@ -120,20 +133,15 @@ fencing_of_hosts(const ClusterFencing& fencing, const ClusterStatus& status, Loc
         const auto last = std::ranges::find_if(status.fencing, [&](const FencingEvent& each) {
             return each.node == host && each.success && each.completed && !each.is_by_hand;
         });
-        hosts_by_words[cat(way.second,
+        hosts_by_words[cat(" by ",
+                           way.second,
                            contains(fencing.on_own_power, host) ? " (shares its power)" : "",
                            last == status.fencing.end()
                                ? ", untried"
                                : cat(", last worked ", local_time(*last->completed)))]
             .push_back(host);
     }
-    std::vector<std::string> parts;
-    parts.reserve(hosts_by_words.size());
-    for (const auto& [words, hosts] : hosts_by_words) {
-        parts.push_back(cat(join(hosts, ", "), " by ", words));
-    }
-    std::ranges::sort(parts);
-    return join(parts, "; ");
+    return join(name_hosts_together(hosts_by_words), "; ");
 }
 
 std::pair<StatusFencing, std::string>
@@ -187,7 +195,7 @@ StatusFact backup_fact(const StatusView& view, LocalTime local_time)
 StatusFact comparison_fact(const MmmView& roles, LocalTime local_time)
 {
     StatusFact fact{.label = "Data compared"};
-    std::vector<std::string> words;
+    std::map<std::string, std::vector<std::string>> hosts_by_words;
     std::vector<std::string> never;
     for (const auto& host : roles.hosts) {
         if (!host.comparison) {
@@ -206,8 +214,10 @@ StatusFact comparison_fact(const MmmView& roles, LocalTime local_time)
                 last.is_inherited ? " not yet found equal to " : " only partly compared with ";
             fact.level = std::max(fact.level, StatusLevel::unknown);
         }
-        words.push_back(cat(host.name, relation, last.reference, ", ", local_time(last.at)));
+        hosts_by_words[cat(relation, last.reference, ", ", local_time(last.at))].push_back(
+            host.name);
     }
+    auto words = name_hosts_together(hosts_by_words);
     if (words.empty() || !never.empty()) {
         words.push_back(
             cat(words.empty() ? "" : cat(join(never, ", "), " "), "never (mmm_control compare)"));

@@ -205,6 +205,17 @@ TEST(TheStatus, ShowsAPendingRestartAndDataThatDiffers)
     EXPECT_THAT(status_json(status.view()), HasSubstr(R"("pending_restart":["max_connections"])"));
 }
 
+TEST(TheStatus, NamesTheHostsOfOneComparisonTogether)
+{
+    AStatus status;
+    const LastComparison last{checked_at - 600, "M1", DataResult::equal};
+    for (const auto* host : {"M2", "slave1"}) {
+        status.at.cluster.view.configuration.permanent_attributes[host]["mmm-compared-mysql"] =
+            last.to_text();
+    }
+    EXPECT_THAT(status.text(), HasSubstr("Data compared: M2, slave1 equal to M1, T1763719399"));
+}
+
 TEST(TheStatus, WarnsOfBackupsOnlyWhenAllHaveFailed)
 {
     AStatus status;
