@@ -1,8 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The figures between the markers of docs/performance.md and README.md.
-
-README's are made from the tables of performance.md, because its one table joins two measurements that run apart."""
+"""The figures between the markers of docs/performance.md and README.md, which repeats the main ones."""
 import pathlib
 
 from faults import server_table
@@ -11,8 +9,7 @@ from support.lab_cluster import REPOSITORY
 PERFORMANCE = pathlib.Path(REPOSITORY, "docs", "performance.md")
 README = pathlib.Path(REPOSITORY, "README.md")
 SYSTEMS = ("mmm-ha", "Galera, tuned", "Group Replication, tuned")
-LOST_HOST = ("host lost at rest", "host lost at full load")
-COLUMNS = ("switchover", "server killed", "server frozen", *LOST_HOST, "replica lost",
+COLUMNS = ("switchover", "server killed", "server frozen", "host lost", "replica lost",
            "failed requests in a switchover")
 
 
@@ -53,10 +50,8 @@ def rounded(figure):
 def rivals_in_short():
     """The medians of mmm-ha and of its quickest rivals."""
     (title, rivals), = measured("rivals").items()
-    loaded, = measured("load").values()
     return table([title, *COLUMNS],
-                 [[name, *(rounded((loaded if column in LOST_HOST else rivals)[name][column]) for column in COLUMNS)]
-                  for name in SYSTEMS])
+                 [[name, *(rounded(rivals[name][column]) for column in COLUMNS)] for name in SYSTEMS])
 
 
 def cost_in_short():
