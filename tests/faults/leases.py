@@ -157,7 +157,9 @@ def without_a_switch_a_replica_is_lost_while_it_starts(scene):
     scene.writes_for(2)
     network.drop_ring(scene, "slave1")
     scene.wait("node=slave1:fenced")
-    assert "expires" not in scene.shell("slave1", "nft list set inet mmm_lease_3306 leased")
+    # The rules go with the server, which the host stops for want of a quorum.
+    assert "expires" not in scene.shell("slave1", "nft list set inet mmm_lease_3306 leased || true")
+    scene.wait_for("the server's end", lambda: not scene.shell("slave1", "pgrep -f '[-]-read-only=1' || true"), 60)
     scene.shell("slave1", f"rm {slow_server.START}")
     network.accept_in_node(scene, "slave1")
     await_return(scene, "slave1")

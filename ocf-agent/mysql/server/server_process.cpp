@@ -176,10 +176,21 @@ std::optional<pid_t> pid_from_socket(const Settings& settings)
     return peer.pid;
 }
 
+/// A server that has just been launched has not yet changed to its data directory. One in a
+/// container may have the same arguments, but has another root.
+bool was_launched_by_agent(pid_t pid, const Settings& settings)
+{
+    const auto arguments = split(read_whole_file(cat("/proc/", pid, "/cmdline")), {"\0", 1});
+    return contains(arguments, cat("--datadir=", settings.datadir)) &&
+           contains(arguments, cat("--pid-file=", settings.pid_file)) &&
+           works_in_directory(pid, "/");
+}
+
 std::optional<pid_t> pid_by_datadir(const Settings& settings)
 {
     for (const auto pid : list_processes()) {
-        if (runs_server(pid, settings) && works_in_directory(pid, settings.datadir)) {
+        if (runs_server(pid, settings) &&
+            (works_in_directory(pid, settings.datadir) || was_launched_by_agent(pid, settings))) {
             return pid;
         }
     }
