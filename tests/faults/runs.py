@@ -122,7 +122,8 @@ class Lane:
         for node in scene.nodes:
             scene.wait_for(f"{node} ONLINE", lambda node=node: not scene.set_online_if_flapping(node) and
                            scene.attribute(node, "mmm-state-mysql") == "ONLINE", CONVERGE_SECONDS)
-        if scene.findings("host_stalls"):  # true of a busy machine, and it would stand for a day
+        # True of a busy machine, and it would stand for a day. The agent may not have reported it yet.
+        if any(scene.shell(node, "corosync-cmapctl -m stats stats.schedmiss || true") for node in scene.nodes):
             scene.note("a host has stood still")
             for node in scene.nodes:
                 scene.shell(node, "corosync-cmapctl -m stats -C schedmiss")
