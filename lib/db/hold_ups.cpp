@@ -22,7 +22,7 @@ using Lock = model::ApplierHoldUp::Lock;
 /// Parallel workers wait for each other's rows for moments, which is no hold-up.
 constexpr std::string_view transactions_query =
     "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
-    " trx_wait_started < NOW() - INTERVAL 1 SECOND AS waits FROM information_schema.INNODB_TRX";
+    " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited FROM information_schema.INNODB_TRX";
 
 Lock lock_in(const std::string& state)
 {
@@ -65,7 +65,9 @@ void add_applier_thread(
 {
     const auto& session = sessions.text(row, "Id");
     const auto transaction = row_with(transactions, "session", session);
-    const bool waits_for_row = transaction && transactions.text(*transaction, "waits") == "1";
+    const auto waited = seconds_in(transaction ? transactions.text(*transaction, "waited") : "");
+    const bool waits_for_row = waited > std::chrono::seconds(1);
+    hold_up.waits_for = std::max(hold_up.waits_for, waited);
     const auto lock = waits_for_row ? Lock::table : lock_in(sessions.text(row, "State"));
     hold_up.lock = std::max(hold_up.lock, lock);
     if (transaction) {
@@ -166,6 +168,12 @@ model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, 
             lock_in(sessions.text(row, "State")) == Lock::server) {
             hold_up.delays_change = true;
             hold_up.lock = Lock::server;
+        }
+    }
+    for (std::size_t row = 0; row < transactions.size(); ++row) {
+        if (transactions.text(row, "session") == "0") {
+            hold_up.oldest_prepared = std::max(
+                hold_up.oldest_prepared, std::optional(seconds_in(transactions.text(row, "age"))));
         }
     }
     return hold_up;

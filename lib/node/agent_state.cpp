@@ -36,6 +36,7 @@ void list_role_fields(auto& table, auto& role)
     table.field("left_alone", role.why_not_following);
     table.field("closed_since_ms", role.closed_since_ms);
     table.field("promoted_at_ms", role.promoted_at_ms);
+    table.field_if_set("demoted_at_ms", role.demoted_at_ms);
     table.field("handed_over", role.has_handed_over);
     table.field("closing", role.is_closing);
     table.field("commits_alone", role.commits_alone);

@@ -196,6 +196,7 @@ ocf::Outcome demote(const ocf::Call& call)
     if (outcome.code == ocf::ExitCode::success) {
         log::failure(change_agent_state(resource, [&](AgentState& state) {
             state.role.is_closing = false;
+            state.role.demoted_at_ms = uptime_ms();
             for (const auto* name : {"hold", "default", "survey"}) {
                 want_doubts(resource, name, {}, state);
             }

@@ -25,6 +25,7 @@
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
 #include "ocf-agent/mysql/server/server_work.h"
+#include "ocf-agent/mysql/steps/client_locks.h"
 #include "ocf-agent/mysql/steps/worker_care.h"
 #include "ocf-agent/mysql/writer/writers_chores.h"
 #include "ocf-agent/runtime/open_server.h"
@@ -187,6 +188,13 @@ look_inside(const ocf::Call& call, const Settings& settings, db::Server& server,
     if (!call.environment.is_probe()) {
         if (auto minded = mind_other_site(call, settings, server, *self.facts); !minded) {
             return Outcome::failure(ExitCode::failed_promoted, minded.error().message);
+        }
+        if (call.environment.expects_unpromoted() &&
+            is_blocked_by_own_xa(call.environment.resource, server)) {
+            return Outcome::failure(
+                ExitCode::generic,
+                "the server has to restart: its replication waits for a row lock of an XA "
+                "transaction that was prepared while this host was the writer");
         }
         // The outcome is known. A host without processor time must still deliver it in time.
         const ocf::Call sooner{

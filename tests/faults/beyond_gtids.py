@@ -25,13 +25,15 @@ def application(scene, statements):
 
 
 def kill_writer_before_its_commit(scene, statement, comes_back=True):
-    """The replicas get the statement, but their acknowledgements do not reach the writer."""
+    """The replicas get the statement, but their acknowledgements do not reach the writer. Nor do their answers to its
+    agent, which would acknowledge in their place."""
     others = ", ".join(ADDRESSES[node] for node in scene.nodes if node != scene.writer_)
     scene.run.stop()
     before = highest_gtid_number(scene, scene.writer_)
     scene.wait_for("an idle replica", lambda: highest_gtid_number(scene, scene.other) == before)
     scene.run_on(scene.writer_, "nft", "add table inet t; add chain inet t i { type filter hook input priority 0; }; "
-                                       f"add rule inet t i ip saddr {{ {others} }} tcp dport 3306 drop")
+                                       f"add rule inet t i ip saddr {{ {others} }} tcp dport 3306 drop; "
+                                       f"add rule inet t i ip saddr {{ {others} }} tcp sport 3306 drop")
     with scene.session(scene.writer_, statement):
         scene.wait_for("the statement", lambda: highest_gtid_number(scene, scene.other) > before)
         scene.kill(scene.writer_)
@@ -44,6 +46,23 @@ def kill_writer_before_its_commit(scene, statement, comes_back=True):
 
 
 PREPARE = "XA START 'x'; INSERT INTO app.paid VALUES (1); XA END 'x'; XA PREPARE 'x'"
+
+
+@scenario(moves=1, servers=BOTH)
+def a_switchover_meets_a_prepared_xa_transaction(scene):
+    """It has locked two rows, and changed one. The former writer goes on as it is, until the new writer changes the
+    other row. Then only a restart lets it replicate."""
+    former = scene.writer_
+    make(scene, "paid", "CREATE TABLE app.paid (id INT PRIMARY KEY, n INT) SELECT 1 AS id, 0 AS n UNION SELECT 2, 0")
+    scene.sql(former, "XA START 'x'; SELECT * FROM app.paid FOR UPDATE; UPDATE app.paid SET n = 1 WHERE id = 1; "
+                      "XA END 'x'; XA PREPARE 'x'")
+    server = scene.shell(former, "cat /run/mysqld/mysqld.pid")
+    scene.move_to(scene.other)
+    scene.writes_for(10)
+    assert scene.shell(former, "cat /run/mysqld/mysqld.pid") == server
+    scene.sql(scene.other, "UPDATE app.paid SET n = 2 WHERE id = 2; XA COMMIT 'x'")
+    scene.wait_for("the rows", lambda: scene.shell(former, "mysql -Ne 'SELECT SUM(n) FROM app.paid' || true") == "3\n", 60)
+    scene.sql(scene.other, "DROP TABLE app.paid")
 
 
 @scenario(moves=1)
@@ -152,7 +171,7 @@ def no_restart_loses_a_temporary_table(scene):
         scene.wait_for("the table", lambda: scene.sql("slave1", "SHOW STATUS LIKE 'Slave_open_temp%'").endswith("\t1"))
         refusal = scene.control("restart", "slave1")
         assert "would lose 1 temporary table" in refusal, refusal
-        scene.lab("exec", "slave1", "--", "mmm_control", "move_role", "--cold", "writer", scene.other)
+        scene.move_to(scene.other)
         scene.wait("settled")
     told = scene.control("restart", "slave1")
     assert told.startswith("OK"), told

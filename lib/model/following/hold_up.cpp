@@ -22,6 +22,17 @@ Relief plan_relief(const ApplierHoldUp& hold_up, ServerFamily family)
     return hold_up.interruptible.empty() ? Relief::nothing : Relief::interrupt_applier;
 }
 
+OwnXa judge_own_xa(const ApplierHoldUp& hold_up, std::chrono::seconds since_demotion)
+{
+    using namespace std::chrono_literals;
+    // The server counts whole seconds.
+    if (hold_up.oldest_prepared && *hold_up.oldest_prepared + 1s >= since_demotion) {
+        return hold_up.waits_for >= 5s ? OwnXa::blocks : OwnXa::may_block;
+    }
+    // A transaction may still have the session that the demotion has killed.
+    return since_demotion < 30s ? OwnXa::may_block : OwnXa::gone;
+}
+
 std::vector<ClientSession> suspects_of_lock(std::vector<ClientSession> sessions, bool is_first_try)
 {
     // The agent's sessions are busy. One of its account that rests may be that of mmm_backup.

@@ -6,6 +6,7 @@
 
 #include "lib/model/server/server_activity.h"
 
+#include <chrono>
 #include <cstdint>
 #include <vector>
 
@@ -18,6 +19,14 @@ enum class Relief {
 };
 
 Relief plan_relief(const ApplierHoldUp& hold_up, ServerFamily family);
+
+/// The XA transactions that a former writer's clients have left prepared. They keep the locks of
+/// all rows that they have read, while the new writer has locked only those that they have changed.
+/// So it can commit a transaction that this host cannot apply, before it ends them. Only a restart
+/// of the server releases those further locks.
+enum class OwnXa { gone, may_block, blocks };
+
+OwnXa judge_own_xa(const ApplierHoldUp& hold_up, std::chrono::seconds since_demotion);
 
 /// Returns the sessions to kill in order to release a lock. No server shows the agent who holds a
 /// lock. The first try spares remote clients if there are local ones.

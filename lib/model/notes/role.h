@@ -47,6 +47,8 @@ struct Role {
     std::int64_t closed_since_ms = 0;
     /// When this host was last promoted, in milliseconds of uptime; 0 if that is not known.
     std::int64_t promoted_at_ms = 0;
+    /// The same of its last demotion, while XA transactions of that term may still be prepared.
+    std::int64_t demoted_at_ms = 0;
     /// True if a demotion has begun and the server may still be writable: the lease continues.
     bool is_closing = false;
     /// True if the writer has become read-only to hand over to another site. It keeps its address

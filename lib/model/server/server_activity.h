@@ -101,6 +101,11 @@ struct ApplierHoldUp {
     bool delays_change = false;
     /// For how long the applier's oldest InnoDB transaction has been open.
     std::chrono::seconds busy_for{0};
+    /// For how long the applier has waited for a row.
+    std::chrono::seconds waits_for{0};
+    /// The age of the oldest transaction that has no session, as a prepared XA transaction has
+    /// none.
+    std::optional<std::chrono::seconds> oldest_prepared = std::nullopt;
 
     bool operator==(const ApplierHoldUp&) const = default;
 };

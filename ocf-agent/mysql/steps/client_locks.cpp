@@ -3,12 +3,14 @@
 #include "ocf-agent/mysql/steps/client_locks.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/in_parallel.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/model/following/hold_up.h"
 #include "lib/model/writer/writer_plans.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -58,6 +60,15 @@ Result<> end_suspects(db::Server& server, bool is_first_try, const std::string& 
                 "; if one of them was a backup, repeat the backup"));
     }
     return server.end_sessions(suspects);
+}
+
+Result<> interrupt_applier(db::Server& server, const model::ApplierHoldUp& hold_up)
+{
+    std::vector<model::ClientSession> threads(hold_up.interruptible.size());
+    for (std::size_t i = 0; i < threads.size(); ++i) {
+        threads[i].id = hold_up.interruptible[i];
+    }
+    return server.end_sessions(threads);
 }
 
 bool do_commits_wait_on(const ocf::Call& call, const Settings& settings, const std::string& writer)
@@ -115,11 +126,7 @@ public:
                     ", whose replication SQL thread does not stop: rolling back the transaction "
                     "being applied, which will be fetched again"));
         }
-        std::vector<model::ClientSession> threads(still->interruptible.size());
-        for (std::size_t i = 0; i < threads.size(); ++i) {
-            threads[i].id = still->interruptible[i];
-        }
-        return (*server)->end_sessions(threads);
+        return interrupt_applier(**server, *still);
     }
 
     /// MariaDB does not tell for which connection a worker applies, so a named one may have been
@@ -175,6 +182,24 @@ void end_locks_at_source(const ocf::Call& call, const Settings& settings, const 
                 call.environment.node,
                 " needs before it is promoted")));
     }
+}
+
+bool is_blocked_by_own_xa(const std::string& resource, db::Server& server)
+{
+    const auto demoted_at_ms = read_agent_state(resource).role.demoted_at_ms;
+    if (demoted_at_ms == 0) {
+        return false;
+    }
+    const auto since =
+        std::chrono::floor<std::chrono::seconds>(milliseconds(uptime_ms() - demoted_at_ms));
+    const auto hold_up = server.read_applier_hold_up();
+    const auto xa = hold_up ? model::judge_own_xa(*hold_up, since) : model::OwnXa::may_block;
+    if (xa == model::OwnXa::gone) {
+        log::failure(change_role(resource, [](model::Role& role) { role.demoted_at_ms = 0; }));
+    } else if (xa == model::OwnXa::blocks) {
+        log::failure(interrupt_applier(server, *hold_up));
+    }
+    return xa == model::OwnXa::blocks;
 }
 
 void turn_despite_hold_ups(

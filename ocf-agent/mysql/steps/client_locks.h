@@ -22,6 +22,10 @@ void end_locks_of_clients(const ocf::Call& call, db::Server& server);
 void end_locks_at_source(
     const ocf::Call& call, const Settings& settings, const std::string& source);
 
+/// On a replica. True if only a restart lets its replication go on (model::OwnXa). The applier is
+/// then interrupted, because a shutdown would wait for it.
+bool is_blocked_by_own_xa(const std::string& resource, db::Server& server);
+
 /// Runs `turn`, which points this host's replication at `writer`. If `turn` is blocked and the
 /// writer's commits wait too, ends whatever blocks it (lib/model/following/hold_up.h).
 void turn_despite_hold_ups(

@@ -24,8 +24,17 @@ model::ApplierHoldUp applier_in(
 {
     return hold_up_in(
         process_list({{"7", "system user", "Slave_worker", "5", state, statement}}),
-        {{"session", "age", "waits"}, std::move(transactions)},
+        {{"session", "age", "waited"}, std::move(transactions)},
         1);
+}
+
+TEST(AnApplier, MayWaitForATransactionWithoutASession)
+{
+    const auto hold_up =
+        applier_in("Updating", "", {{"0", "40", std::nullopt}, {"7", "9", "8"}, {"0", "3", ""}});
+    EXPECT_EQ(hold_up.waits_for.count(), 8);
+    EXPECT_EQ(hold_up.oldest_prepared, std::chrono::seconds(40));
+    EXPECT_EQ(applier_in("Updating", "", {{"7", "9", "8"}}).oldest_prepared, std::nullopt);
 }
 
 TEST(AClient, WaitsForTheOldestTransactionThatHasLocks)
@@ -79,7 +88,7 @@ TEST(AnApplier, IsHeldUpByEachKindOfLock)
         EXPECT_EQ(applier_in(state, "").lock, HeldBy::table) << state;
     }
     EXPECT_EQ(
-        applier_in("Update_rows_log_event::find_row()", "", {{"7", "9", "1"}}).lock, HeldBy::table);
+        applier_in("Update_rows_log_event::find_row()", "", {{"7", "9", "2"}}).lock, HeldBy::table);
     EXPECT_EQ(applier_in("Waiting for work from SQL thread", "").lock, HeldBy::none);
 }
 

@@ -25,6 +25,17 @@ TEST(AHeldUpReplica, EndsAsLittleAsLetsItTurn)
     EXPECT_EQ(plan_relief({HeldBy::none, {7}, true}, ServerFamily::mysql), Relief::nothing);
 }
 
+TEST(AFormerWriter, RestartsOnlyIfItsOwnXaTransactionMayHoldTheRow)
+{
+    using namespace std::chrono_literals;
+    EXPECT_EQ(judge_own_xa({.waits_for = 5s, .oldest_prepared = 99s}, 100s), OwnXa::blocks);
+    EXPECT_EQ(judge_own_xa({.waits_for = 4s, .oldest_prepared = 99s}, 100s), OwnXa::may_block);
+    EXPECT_EQ(judge_own_xa({.waits_for = 50s, .oldest_prepared = 60s}, 100s), OwnXa::gone)
+        << "the new writer has prepared that one";
+    EXPECT_EQ(judge_own_xa({.waits_for = 50s}, 100s), OwnXa::gone);
+    EXPECT_EQ(judge_own_xa({.waits_for = 5s}, 10s), OwnXa::may_block);
+}
+
 TEST(AHeldUpReplica, EndsLocalSessionsFirstAndSparesTheAgents)
 {
     using std::chrono::seconds;
