@@ -25,12 +25,22 @@ HostFacts of_writers(HostFacts host)
     return host;
 }
 
+/// On MariaDB: the host's last transaction is one that `other` has. A former writer's log may have
+/// more from before, because replicas apply statements on temporary tables without logging them.
+bool is_only_behind(const HostFacts& host, const HostFacts& other)
+{
+    const auto ends_within = [&](const Transactions& own) {
+        return own.ahead_of(Transactions::up_to({})).within(other.facts->held());
+    };
+    return ends_within(host.facts->executed) && ends_within(host.facts->held());
+}
+
 std::optional<std::string> divergence(const HostFacts& one, const HostFacts& other)
 {
     // A master may have got what a slave wrote, which is no reason to miss it there.
     const auto theirs = only_at(of_writers(other), one);
     const auto ours = only_at(of_writers(one), other);
-    if (theirs.empty() || ours.empty()) {
+    if (theirs.empty() || ours.empty() || is_only_behind(of_writers(one), other)) {
         return std::nullopt;
     }
     return cat(

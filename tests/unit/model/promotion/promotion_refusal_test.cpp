@@ -22,6 +22,14 @@ TEST_P(ARefusal, OfAPromotionSays)
     EXPECT_EQ(to_text(plan_promotion(GetParam().self, GetParam().peers)), GetParam().expected);
 }
 
+TEST(AFormerWriter, HasNotDivergedByWhatItsReplicasHaveAppliedWithoutLogging)
+{
+    // 0-2-101 has dropped a temporary table.
+    const auto plan = plan_promotion(
+        Host("m2").has("0-2-101,0-1-150").follows("m1"), {Host("s1").has("0-2-100,0-1-160")});
+    EXPECT_FALSE(to_text(plan).starts_with("refuse")) << to_text(plan);
+}
+
 INSTANTIATE_TEST_SUITE_P(
     ThatIsNotSafe,
     ARefusal,
