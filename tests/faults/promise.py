@@ -90,8 +90,8 @@ def a_replica_outside_acknowledges(scene):
         began = time.monotonic()
         scene.why_says(f"a replica outside the cluster ({stranger.address()}) acknowledges")
         scene.note(f"told after {time.monotonic() - began:.0f} s")
+        has_a_doubt(scene, scene.writer_, "gap")  # `why` has it from the term's record, which is written first
         assert "outside the cluster" in scene.show()
-        has_a_doubt(scene, scene.writer_, "gap")
         scene.cut_replication(scene.writer_, scene.other, "slave1")
         scene.writes_for(1)
         scene.power(scene.writer_, "off")

@@ -14,6 +14,11 @@ def kept_apart(scene, node, within=90):
                           lambda: scene.attribute(node, "mmm-state-mysql") in ("AWAITING_RECOVERY", "REPLICATION_FAIL"), within)
 
 
+def await_plain_row(scene, node):
+    scene.wait_for("the row", lambda: scene.sql(node, "SHOW TABLES FROM app LIKE 'plain'") and
+                   scene.sql(node, "SELECT COUNT(*) FROM app.plain") == "1")
+
+
 def not_logged(scene, node, statement):
     """A change that no other host hears of, as an operator's mistake makes it."""
     change = f"SET SESSION sql_log_bin = 0; {statement}"
@@ -135,7 +140,7 @@ def the_candidates_applier_has_stopped_at_an_error(scene):
     """The other master cannot apply an event (error 1032) when the writer dies: it is not promoted, the old writer comes
     back; the other master is rebuilt."""
     scene.sql(scene.writer_, f"{PLAIN}; DELETE FROM app.plain; INSERT INTO app.plain VALUES (1, 1)")
-    scene.wait_for("the row", lambda: scene.sql(scene.other, "SELECT COUNT(*) FROM app.plain") == "1")
+    await_plain_row(scene, scene.other)
     not_logged(scene, scene.other, "DELETE FROM app.plain")
     scene.sql(scene.writer_, "DELETE FROM app.plain WHERE id = 1")
     kept_apart(scene, scene.other)
@@ -233,7 +238,7 @@ def the_ring_closes_after_a_clone(scene):
     position in the ring. The writer replicates from that master again."""
     writer, other = scene.writer_, scene.other
     scene.sql(writer, f"{PLAIN}; DELETE FROM app.plain; INSERT INTO app.plain VALUES (1, 1)")
-    scene.wait_for("the row", lambda: scene.sql(other, "SELECT COUNT(*) FROM app.plain") == "1")
+    await_plain_row(scene, other)
     not_logged(scene, other, "DELETE FROM app.plain")
     scene.sql(writer, "DELETE FROM app.plain WHERE id = 1")
     kept_apart(scene, other)
