@@ -88,6 +88,8 @@ def backups_lock_the_slave_at_failovers(scene):
                 scene.sql(writer, write)
             scene.wait_for("the forecast to name the lock",
                            lambda writer=writer: "a client's lock" in scene.shell(writer, f"mmm_control plan lose {writer} || true"))
+            scene.cut_replication(writer, "slave1")  # else the slave may have the last commit, which costs the lock
+            scene.writes_for(1)
             scene.power(writer, "off")
             commits_are_back_in_time(scene, other, statements)
             ends = scene.is_mariadb and ("READ LOCK" in statements or "STAGE" in statements)
