@@ -177,6 +177,8 @@ def a_flush_on_a_lost_master(scene):
 @scenario(moves=ANY, servers=BOTH, longest=150, spoils=True)
 def a_writer_without_state_files(scene):
     """The new writer cannot write to /var/lib/mmm-ha. Then both masters lose power, and only the writer returns."""
+    for node in (scene.other, scene.writer_):  # its files may tell of a loss in an earlier scenario, until it opens
+        scene.move_to(node)
     scene.shell(scene.other, "mount --bind -o ro /var/lib/mmm-ha /var/lib/mmm-ha")
     scene.move_to(scene.other)
     scene.writes_for(2)
