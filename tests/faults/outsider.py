@@ -41,7 +41,7 @@ class Outsider:
 
     def receive_from(self, writer):
         """With an account of its own, since the cluster's work only from its hosts."""
-        account = f"outsider@'{self.address()}'"
+        account = "outsider@'%'"  # a scenario may change its address on the way
         self.scene.sql(writer, f"CREATE USER IF NOT EXISTS {account} IDENTIFIED BY 'Outside-1'; "
                                f"GRANT REPLICATION SLAVE ON *.* TO {account}")
         log, position = self.scene.sql(writer, "SHOW MASTER STATUS").split()[:2]
