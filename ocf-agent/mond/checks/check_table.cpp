@@ -190,9 +190,9 @@ void run_quick_checks(const ocf::Call& call, mysql::Settings settings)
         {{"writer", "this host's lag", any, each_round, 30s, 1s}, std::bind_front(&WriterProbe::run, &probe)},
         {{"damage", "the server's log", any, each_round, 5s}, std::bind_front(&DamageWatch::run, &damage)},
         {{"reach", "who reaches the writer", any, each_round, 30s, 1s}, std::bind_front(&ReachWatch::run, &reach)},
-        {{"upkeep", {}, any, each_round, 30s}, without_doubts(keep_up)},
+        {{"upkeep", "the host's upkeep", any, each_round, 30s}, without_doubts(keep_up)},
         {{"stalls", "whether the host stalls", any, 30s, 1s, 5s, 30s}, check_stalls},
-        {{"failures", {}, any, 8s, 11s}, without_doubts(std::bind_front(&StaleFailures::run, &failures))}});
+        {{"failures", "old failed actions", any, 8s, 11s}, without_doubts(std::bind_front(&StaleFailures::run, &failures))}});
     // clang-format on
     for (;;) {
         const auto pause = runner.run(call, usual_round);
@@ -236,10 +236,10 @@ void run_slow_checks(const ocf::Call& call, mysql::Settings settings)
         {{"engines", "the tables' engines", any, 15min, 60s}, bind_front(check_engines, settings)},
         {{"lease", "the lease against Corosync's token", master, 15min, 5s}, bind_front(check_lease, settings)},
         {{"nftables", "whether clients can be held back", master, 15min, 5s}, bind_front(check_nftables, settings)},
-        {{"drift", {}, any, 20s, 10s}, bind_front(&SettingsReport::run, &variables)},
-        {{"backups", {}, any, 20s, 10s}, report_backups},
-        {{"history", {}, any, 30s, 30s}, without_doubts(share_history)},
-        {{"archive", {}, any, 15min, 60s},
+        {{"drift", "whether its settings differ", any, 20s, 10s}, bind_front(&SettingsReport::run, &variables)},
+        {{"backups", "the age of the backups", any, 20s, 10s}, report_backups},
+        {{"history", "the other hosts' history", any, 30s, 30s}, without_doubts(share_history)},
+        {{"archive", "old saved binary logs", any, 15min, 60s},
          without_doubts([&](const ocf::Call&) { mysql::expire_copies(settings.resource); })}});
     // clang-format on
     for (;;) {

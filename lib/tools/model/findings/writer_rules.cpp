@@ -136,6 +136,18 @@ Remark why_no_writer(const Review& at)
         at.cause({"not_fenced"}) != nullptr ? step : step_for_unplaced(at.seen, at.roles.database)};
 }
 
+/// Pacemaker may record no failure while it fences its coordinator, but the host's own report
+/// arrives.
+bool has_died_unrecorded(const Review& at, const Host& writer)
+{
+    const auto* server = at.seen.server(writer.name);
+    const auto check = writer.reported.find("mysql");
+    return writer.reachable && writer.state == HostState::hard_offline && !writer.kept_out &&
+           check != writer.reported.end() && !check->second.ok &&
+           (server == nullptr || !server->facts) && !writer.commit_wait &&
+           !std::ranges::contains(writer.doubts, Trouble::unreachable, &Doubt::trouble);
+}
+
 void check_has_writer(Review& at)
 {
     if (at.may_miss_writer()) {
@@ -145,6 +157,14 @@ void check_has_writer(Review& at)
     } else if (at.roles.writer().empty() && at.roles.standby_of().empty()) {
         at.add(why_no_writer(at)).headline = "No host is the writer, so clients cannot write.";
         at.made.failover = Outcome::stops;
+    } else if (
+        const auto* host = at.roles.find_host(at.roles.writer());
+        host != nullptr && has_died_unrecorded(at, *host)) {
+        at.add(
+              {"writer",
+               cat("the server of ", host->name, " is down, and the cluster has not yet acted"),
+               at.cause({"not_fenced"}) != nullptr ? step_for(at, {"not_fenced"}) : "crm_mon -1rf"})
+            .headline = at.writer_but("its server is down");
     }
 }
 
@@ -520,7 +540,7 @@ std::vector<Rule> writer_rules()
          warning,
          check_standby,
          "A standby has no data, or a hand-back stalls"},
-        {"no_writer", critical, check_has_writer, "No host is promoted"},
+        {"no_writer", critical, check_has_writer, "No host is promoted, or its server is down"},
         {"second_writer", critical, check_second_writer, "A second server is promoted or writable"},
         {"writer_lost",
          critical,

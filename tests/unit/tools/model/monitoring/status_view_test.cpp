@@ -147,6 +147,16 @@ TEST(TheStatus, IsCriticalWithoutAWriter)
     EXPECT_THAT(status.text(), StartsWith("CRITICAL: No host is the writer"));
 }
 
+TEST(TheStatus, IsCriticalBeforePacemakerHasRecordedThatTheWritersServerIsDown)
+{
+    AStatus status;
+    status.at.cluster.says("M1", "HARD_OFFLINE").node("M1").attributes["mmm-checks-mysql"] =
+        "mysql=0,1763719200,ERROR";
+    status.at.server("M1").facts.reset();
+
+    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is the writer, but its server is down"));
+}
+
 TEST(TheStatus, IsCriticalWhenAReplicaIsWritableAndSaysThatFirst)
 {
     AStatus status;
