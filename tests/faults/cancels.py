@@ -11,7 +11,7 @@ from faults.outsider import password
 from faults.promise import commits_wait, stays_closed
 from faults.scenario import BOTH, LOSSLESS, MARIADB, scenario
 from faults.scene import FOLDER
-from support.lab_cluster import THIRD_VOTE_IP, WRITER_IP
+from support.lab_cluster import REPOSITORY, THIRD_VOTE_IP, WRITER_IP
 
 
 @contextlib.contextmanager
@@ -51,6 +51,7 @@ def the_writer_is_cut_off_under_a_cancelling_client(scene):
 @scenario(moves=1, longest=30)
 def the_writer_is_cut_off_under_a_jdbc_client(scene):
     """The same with Statement.cancel() of MariaDB's JDBC driver."""
+    subprocess.run(["tests/runner/install-packages", "debian/tests/extra-packages:Java"], cwd=REPOSITORY, check=True)
     scene.sql(scene.writer_, "CREATE OR REPLACE TABLE app.by_jdbc (id INT PRIMARY KEY)")
     told = pathlib.Path(scene.folder, "confirmed")
     argv = ["nsenter", f"--net=/run/netns/mmm-lab.{scene.lab_name}.client", "java", "-XX:TieredStopAtLevel=1",
