@@ -220,6 +220,7 @@ Result<model::MoveSituation> AgentServers::observe_move(
             auto watched = watch_catch_up(
                 catch_up_, settings, situation, Deadline::after(settings.login_timeout()));
             situation.catch_up_error = watched ? "" : watched.error().message;
+            situation.was_stopped = !watched && watched.error().code == Errc::refused;
             situation.catch_up = watched ? std::optional(*std::move(watched)) : std::nullopt;
             look_at_threads_again(settings, situation.candidate);
         }

@@ -72,7 +72,7 @@ ocf::Outcome monitor(const ocf::Call& call)
     auto settings = settings_of(call.parameters);
     settings.is_routine = true;
     const bool probe = call.environment.is_probe(); // which changes nothing
-    if (call.environment.expects_promoted()) {
+    if (!probe) {
         note_action(call.environment.resource);
     }
     // First, since a recovery may need two launches, with no server between them.

@@ -90,6 +90,26 @@ def a_dba_pages_through_the_binary_log_in_maintenance(scene):
     assert server_of(scene, scene.writer_) == server
 
 
+@scenario(longest=2)
+def a_server_that_was_degraded_is_monitored_after_a_maintenance(scene):
+    """Pacemaker takes the record of the degraded result for a monitor that runs."""
+    def last_monitor(node):
+        return scene.shell(node, "cat /run/mmm-ha/mysql-mysql.acted")
+
+    nodes = (scene.writer_, "slave1")
+    for node in nodes:
+        scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT LOCK")
+    scene.wait_for("degraded results", lambda: scene.shell("slave1", "crm_mon -1f").count("degraded") >= 2, 60)
+    for node in nodes:
+        scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT UNLOCK")
+    scene.wait_for("logins", lambda: not any(scene.attribute(node, "mmm-why-mysql") for node in nodes), 120)
+    scene.shell("slave1", "pcs property set maintenance-mode=true; crm_resource --wait")
+    scene.writes_for(3)
+    before = {node: last_monitor(node) for node in nodes}
+    scene.shell("slave1", "pcs property unset maintenance-mode")
+    scene.wait_for("monitors", lambda: all(last_monitor(node) != before[node] for node in nodes), 45)
+
+
 @scenario(servers=BOTH, longest=120)
 def a_commit_of_few_rows_computes_for_long(scene):
     """It writes no log for longer than a hung server may: the server is left alone."""

@@ -39,6 +39,20 @@ std::optional<std::int64_t> parse_interval(std::string_view text)
                                                       : std::nullopt;
 }
 
+bool should_be_monitored(const ClusterStatus& status, const MmmView& roles, const std::string& host)
+{
+    const auto* own = roles.find_host(host);
+    const auto is_managed = [&](const auto& each) {
+        return each.id == roles.database && contains(each.nodes, host) && each.managed;
+    };
+    const auto is_own = [&](const auto& each) {
+        return each.resource == roles.database && each.node == host;
+    };
+    return status.quorate && !status.maintenance_mode && own != nullptr && own->running &&
+           !own->maintenance && std::ranges::any_of(status.instances, is_managed) &&
+           std::ranges::none_of(status.failures, is_own);
+}
+
 std::vector<std::string> FailureExpiry::overdue_hosts(
     const ClusterStatus& status, const MmmView& roles, std::int64_t uptime_ms)
 {

@@ -19,6 +19,10 @@ namespace mmm::model {
 /// Seconds of an interval as Pacemaker reads it: "5s", "2min", "PT5S"; nothing for anything else.
 std::optional<std::int64_t> parse_interval(std::string_view text);
 
+/// True if the host's server is managed and has not failed, so that Pacemaker should monitor it.
+bool should_be_monitored(
+    const ClusterStatus& status, const MmmView& roles, const std::string& host);
+
 class FailureExpiry {
 public:
     /// The hosts with failures that should have expired since an earlier

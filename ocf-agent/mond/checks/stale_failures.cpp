@@ -7,14 +7,48 @@
 #include "lib/base/log.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/model/stored/stored_state.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 
 #include <algorithm>
 
 namespace mmm::mond {
 
+constexpr std::chrono::seconds budget{3};
+
+/// Pacemaker takes the record of a degraded result for a monitor that runs, and so starts none
+/// after a maintenance (seen with 2.1.5). Without such a record the clean-up does nothing.
+void StaleFailures::revive_monitor(const ocf::Call& call)
+{
+    constexpr std::int64_t longest_pause_ms = 15000;
+    const auto& resource = call.environment.resource;
+    const auto& node = call.environment.node;
+    if (uptime_ms() - mysql::last_action_ms(resource) < longest_pause_ms) {
+        looks_without_monitor_ = 0;
+        return;
+    }
+    const cluster::PacemakerTools tools;
+    const auto view = cluster::read_cluster_view(tools, call.deadline.within(budget));
+    const auto roles = view ? model::view_roles(*view, resource) : view.error();
+    // No monitor runs during a long promotion either.
+    const bool is_due =
+        roles && model::should_be_monitored(view->status, *roles, node) &&
+        tools.is_idle(view->status.dc, call.deadline.within(budget)).value_or(false);
+    looks_without_monitor_ = is_due ? looks_without_monitor_ + 1 : 0;
+    // Once is enough, also where the monitors are just rare.
+    if (looks_without_monitor_ == 2) {
+        log::info("no monitor has run for a while: clearing its old results, if there are any");
+        if (const auto cleared =
+                tools.clean_up_resource({.resource = resource, .node = node}, call.deadline);
+            !cleared) {
+            log::warning(cleared.error().message);
+            looks_without_monitor_ = 0;
+        }
+    }
+}
+
 void StaleFailures::run(const ocf::Call& call)
 {
-    constexpr std::chrono::seconds budget{3};
+    revive_monitor(call);
     const auto& resource = call.environment.resource;
     const cluster::PacemakerTools tools;
     const auto deadline = call.deadline.within(budget);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Clears the failures of other hosts that Pacemaker keeps too long because the clocks differ.
+// Clears the records that Pacemaker keeps too long: failures of other hosts whose clocks differ,
+// and a degraded result of this host that keeps its monitor from starting.
 #pragma once
 
 #include "lib/model/cluster/failure_expiry.h"
@@ -14,6 +15,9 @@ public:
     void run(const ocf::Call& call);
 
 private:
+    void revive_monitor(const ocf::Call& call);
+
+    int looks_without_monitor_ = 0;
     model::FailureExpiry expiry_;
     /// When each host's state had last changed, at a look that found no failure.
     model::NameValues clean_since_;

@@ -519,6 +519,18 @@ TEST(MoveRole, LeavesTheWriterUntouchedWhileTheCandidateDoesNotReplicate)
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
+TEST(MoveRole, LeavesTheWriterUntouchedWhileTheCandidateRetriesATransaction)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    servers.situation.now.catch_up_error = "it does not replicate";
+    servers.situation.now.was_stopped = true;
+
+    const auto reply = run(cluster, servers, "move_role writer M2", patience(milliseconds(0)));
+
+    EXPECT_THAT(cluster.calls, IsEmpty()) << reply.output;
+}
+
 TEST(MoveRole, SaysWhenTheCandidatesPaceIsUnknown)
 {
     AFakeCluster cluster;

@@ -198,7 +198,8 @@ std::optional<std::string> reason_to_wait(const MoveSituation& situation)
     const auto& facts = situation.candidate.facts;
     // Until trap_period is over such a host is ONLINE, and nobody knows how long clients would
     // wait.
-    if (!situation.catch_up_error.empty() && facts && facts->link && !facts->link->running()) {
+    const bool is_stopped = facts && facts->link && !facts->link->running();
+    if (situation.was_stopped || (!situation.catch_up_error.empty() && is_stopped)) {
         return cat(situation.candidate.name, " does not replicate, and so does not catch up");
     }
     return !seen || is_near_enough_to_move(*seen)

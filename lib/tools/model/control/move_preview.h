@@ -32,7 +32,9 @@ struct MoveSituation {
     /// How the candidate keeps up; nothing when one of the two servers did not say.
     std::optional<CatchUp> catch_up;
     std::string catch_up_error; ///< why not, when both had answered the other questions
-    PromotionRules rules;       ///< once the writer is closed where it stands now
+    /// Its replication stood then. The agent may have started it again since, to retry.
+    bool was_stopped = false;
+    PromotionRules rules; ///< once the writer is closed where it stands now
     /// Why the rules are not known, and with them the promotion; empty when they are.
     std::string rules_error;
     std::int64_t max_backlog = 60; ///< seconds

@@ -655,6 +655,21 @@ TEST(Readers, MayBeKeptOffTheWriter)
     EXPECT_THAT(all_text(judged), HasSubstr("spare-the-writer"));
 }
 
+TEST(AServer, ShouldBeMonitoredUnlessItIsLeftAloneOrHasFailed)
+{
+    ACluster cluster;
+    const auto should = [&](const std::string& host) {
+        return should_be_monitored(cluster.view.status, *view_roles(cluster.view, {}), host);
+    };
+    cluster.database_stopped("M2");
+    cluster.view.status.failures.push_back({"mysql", "slave1", "monitor", "", "first", 9000});
+    EXPECT_TRUE(should("M1"));
+    EXPECT_FALSE(should("M2"));
+    EXPECT_FALSE(should("slave1"));
+    cluster.managed(false);
+    EXPECT_FALSE(should("M1"));
+}
+
 TEST(AFailure, IsOverdueOnlyLongAfterItsTimeOut)
 {
     ACluster cluster;
