@@ -87,7 +87,13 @@ void announce(
 {
     forget_lease_end(call.environment.resource);
     // Until it tells its score, a former writer that comes back could be preferred to this host.
-    tell_of_move(call, term, has_stayed_open, [=] { judge_at_once(call, settings); });
+    tell_of_move(call, term, has_stayed_open, [=] {
+        if (const auto seen = look_and_judge(call, settings, {}); !seen) {
+            // Clients may have taken all connections already, and would keep the monitors out too.
+            log::warning(seen.error().message);
+            log::failure(claim_writers_score(call));
+        }
+    });
     if (has_rival(call.environment, settings)) {
         log::failure(claim_writers_score(call));
     }
@@ -151,10 +157,12 @@ bool drains_its_readers(const ocf::Call& call, const model::PromotionInputs& inp
     }
     const auto writer = std::ranges::find(inputs.peers, last->writer, &model::HostFacts::name);
     const auto& resource = call.environment.resource;
-    const bool has_handed_over = (writer != inputs.peers.end() && writer->facts) ||
-                                 !read_agent_state(resource).role.heard_closing.empty();
-    return has_handed_over && !ClusterMemory(resource).reports_failure(
-                                  last->writer, call.deadline.within(hearsay_budget));
+    if (writer == inputs.peers.end() || !writer->facts) {
+        // After `pcs node standby` it has stopped by now, and reports that as it would a failure.
+        return !read_agent_state(resource).role.heard_closing.empty();
+    }
+    return !ClusterMemory(resource).reports_failure(
+        last->writer, call.deadline.within(hearsay_budget));
 }
 
 /// The whole promotion. Clients can write only from phase 4 on.

@@ -117,7 +117,8 @@ def the_writer_dies_in_a_commit_that_has_read_aria(scene):
 @scenario(moves=1)
 def the_writer_dies_right_after_logged_ddl(scene):
     """Nothing is in doubt."""
-    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS")  # an earlier scenario's Aria table would be
+    scene.writes_for(2)  # files count whole seconds, and the client's table may be new
+    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS")  # an earlier scenario's Aria table would be in doubt
     before = scene.lab("logs", scene.writer_).count("its server has crashed, so")
     scene.shell(scene.writer_, "mysql app -e 'CREATE TABLE work (id INT); TRUNCATE work; RENAME TABLE work TO done; "
                                "CREATE TABLE gone (id INT); DROP TABLE gone'; pkill -KILL -x 'mysqld|mariadbd'")

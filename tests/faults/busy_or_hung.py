@@ -99,7 +99,7 @@ def a_server_that_was_degraded_is_monitored_after_a_maintenance(scene):
     nodes = (scene.writer_, "slave1")
     for node in nodes:
         scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT LOCK")
-    scene.wait_for("degraded results", lambda: scene.shell("slave1", "crm_mon -1f").count("degraded") >= 2, 60)
+    scene.wait_for("degraded results", lambda: scene.shell("slave1", "crm_mon -1f").count("is locked") >= 2, 60)
     for node in nodes:
         scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT UNLOCK")
     scene.wait_for("logins", lambda: not any(scene.attribute(node, "mmm-why-mysql") for node in nodes), 120)
