@@ -102,7 +102,7 @@ def a_server_that_was_degraded_is_monitored_after_a_maintenance(scene):
     scene.wait_for("degraded results", lambda: scene.shell("slave1", "crm_mon -1f").count("is locked") >= 2, 60)
     for node in nodes:
         scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT UNLOCK")
-    scene.wait_for("logins", lambda: not any(scene.attribute(node, "mmm-why-mysql") for node in nodes), 120)
+    scene.wait_for("logins", lambda: not scene.findings("agent_locked_out"), 120)
     scene.shell("slave1", "pcs property set maintenance-mode=true; crm_resource --wait")
     scene.writes_for(3)
     before = {node: last_monitor(node) for node in nodes}
