@@ -100,11 +100,12 @@ def a_server_that_was_degraded_is_monitored_after_a_maintenance(scene):
     for node in nodes:
         scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT LOCK")
     scene.wait_for("degraded results", lambda: scene.shell("slave1", "crm_mon -1f").count("is locked") >= 2, 60)
+    scene.finds("agent_locked_out")
     for node in nodes:
         scene.sql(node, "SET sql_log_bin=0; ALTER USER mmm_agent@localhost ACCOUNT UNLOCK")
-    scene.wait_for("logins", lambda: not scene.findings("agent_locked_out"), 120)
-    scene.shell("slave1", "pcs property set maintenance-mode=true; crm_resource --wait")
-    scene.writes_for(3)
+    scene.finds_no_more("agent_locked_out", 120)
+    scene.shell("slave1", "pcs property set maintenance-mode=true")
+    scene.writes_for(5)  # `crm_resource --wait` would not end, since Pacemaker keeps cancelling that monitor
     before = {node: last_monitor(node) for node in nodes}
     scene.shell("slave1", "pcs property unset maintenance-mode")
     scene.wait_for("monitors", lambda: all(last_monitor(node) != before[node] for node in nodes), 45)
