@@ -48,7 +48,7 @@ class PromisedFailover:
         if since is None or time.time() < since + 1:
             return
         back = next((at for at in self._scene.run.acknowledged() if at > since + 0.5), None)
-        if (back or time.time()) > since + patient(FAILOVER):
+        if (back or time.time()) > since + patient(FAILOVER) + self._scene.backlog_seconds:
             self._broken.append(f"I12 status promised a failover, and there was none for {FAILOVER} s")
         elif not back and (status := self._answers.first()) is not None:
             self._broken += [f"I12 status promised a failover, and then: {each['cause']}"

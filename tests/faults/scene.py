@@ -39,6 +39,7 @@ class Scene(LabCluster):
         self.kept_apart = []
         self.notes = []
         self.works = []
+        self.backlog_seconds = 0  # that a replica needs, on any machine, for what the scenario has given it
         self._hit = set()
         self._first_boots = {}
         self.around_fault = lambda node, word: contextlib.nullcontext()

@@ -32,6 +32,7 @@ def process(scene, node):
 def begin_long_statement(scene, node):
     """A statement that the writer is through with at once, and that takes long on this node, as after an ALTER TABLE
     that has just ended on the writer."""
+    scene.backlog_seconds = STATEMENT
     scene.sql(scene.writer_, "CREATE TABLE app.slow (id INT AUTO_INCREMENT PRIMARY KEY, slept INT)")
     scene.sql(scene.writer_, "SET SESSION binlog_format=STATEMENT; INSERT INTO app.slow (slept) "
                              f"SELECT IF(@@hostname='{node}', SLEEP({STATEMENT}), 0)")
