@@ -140,6 +140,7 @@ def a_page_is_damaged(scene):
 @scenario(lab=(*LOSSLESS, "--my-cnf", "thread_handling=pool-of-threads", "--my-cnf", "thread_pool_size=1"), longest=40)
 def heavy_queries_fill_the_thread_pool(scene):
     """The writer's thread pool answers late because of heavy queries: the server is not killed."""
+    scene.writes_for(15)  # the lab is new, and an address whose first tries fail is not tried again for long
     server = scene.shell(scene.writer_, "pidof mariadbd mysqld")
     scene.shell(scene.writer_, f"renice -n 19 -p $(ls /proc/{server.strip()}/task)")
     scene.shell(scene.writer_, "for i in $(seq 16); do mysql -e 'DO SLEEP(2); SET STATEMENT max_statement_time=6 FOR "
