@@ -136,6 +136,7 @@ def lose_the_writer_before_the_replica_boots(scene):
     writer is back."""
     scene.power(scene.other, "off")
     goes_on_alone(scene, scene.writer_)
+    scene.wait(f"node={scene.other}:fenced")  # else that would hit it after its boot
     scene.power(scene.writer_, "off")
     scene.power(scene.other, "on")
     stays_refused(scene, scene.other, scene.writer_)
