@@ -9,9 +9,10 @@ from faults.outsider import password
 from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
 
 
-def on_all_hosts(scene, query, answer):
+def on_all_hosts(scene, query, answer, within=60):
     for node in scene.nodes:
-        scene.wait_for(f"{query} to give {answer} on {node}", lambda node=node: scene.sql(node, query) == answer, 60)
+        scene.wait_for(f"{query} to give {answer} on {node}",
+                       lambda node=node: scene.sql(node, query) == answer, within)
 
 
 def make(scene, name, statement):
@@ -211,7 +212,8 @@ def a_unique_key_is_shifted_in_a_table_without_a_primary_key(scene):
     scene.sql(scene.writer_, "UPDATE app.ranks SET place = place + 1 ORDER BY place DESC")
     on_all_hosts(scene, "SELECT SUM(place) FROM app.ranks", "9")
     scene.sql(scene.writer_, "DROP TABLE app.ranks")
-    on_all_hosts(scene, "SELECT @@slave_rows_search_algorithms", "INDEX_SCAN,HASH_SCAN")
+    # The pause of 30 s is doubled if an earlier scenario has just caused one.
+    on_all_hosts(scene, "SELECT @@slave_rows_search_algorithms", "INDEX_SCAN,HASH_SCAN", within=120)
 
 
 @scenario(moves=1, servers=BOTH, lab=(*LOSSLESS, "--param", "drain_timeout=10000"), longest=4)
