@@ -10,6 +10,7 @@
 #include "lib/tools/model/findings/tried_addresses.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace mmm::model {
 
@@ -136,16 +137,31 @@ Remark why_no_writer(const Review& at)
         at.cause({"not_fenced"}) != nullptr ? step : step_for_unplaced(at.seen, at.roles.database)};
 }
 
-/// Pacemaker may record no failure while it fences its coordinator, but the host's own report
-/// arrives.
+/// The replicas that answer, one at least, all try to connect again.
+bool has_lost_its_replicas(const Review& at)
+{
+    auto links = at.seen.servers | std::views::filter([](const HostFacts& each) {
+                     return each.facts && each.facts->link;
+                 });
+    return !links.empty() && std::ranges::all_of(links, [](const HostFacts& each) {
+        return each.facts->link->receiver == Receiver::connecting;
+    });
+}
+
+/// Pacemaker may record no failure while it fences its coordinator, and a long token keeps a lost
+/// host among the members.
 bool has_died_unrecorded(const Review& at, const Host& writer)
 {
     const auto* server = at.seen.server(writer.name);
+    if (!writer.reachable || writer.kept_out || writer.commit_wait ||
+        (server != nullptr && (server->facts || server->denied)) ||
+        std::ranges::contains(writer.doubts, Trouble::unreachable, &Doubt::trouble)) {
+        return false;
+    }
     const auto check = writer.reported.find("mysql");
-    return writer.reachable && writer.state == HostState::hard_offline && !writer.kept_out &&
-           check != writer.reported.end() && !check->second.ok &&
-           (server == nullptr || !server->facts) && !writer.commit_wait &&
-           !std::ranges::contains(writer.doubts, Trouble::unreachable, &Doubt::trouble);
+    const bool says_so = writer.state == HostState::hard_offline &&
+                         check != writer.reported.end() && !check->second.ok;
+    return says_so || (server != nullptr && has_lost_its_replicas(at));
 }
 
 void check_has_writer(Review& at)
@@ -162,9 +178,11 @@ void check_has_writer(Review& at)
         host != nullptr && has_died_unrecorded(at, *host)) {
         at.add(
               {"writer",
-               cat("the server of ", host->name, " is down, and the cluster has not yet acted"),
+               cat("the server of ",
+                   host->name,
+                   " is down or cut off, and the cluster has not yet acted"),
                at.cause({"not_fenced"}) != nullptr ? step_for(at, {"not_fenced"}) : "crm_mon -1rf"})
-            .headline = at.writer_but("its server is down");
+            .headline = at.writer_but("its server is down or cut off");
     }
 }
 

@@ -157,6 +157,17 @@ TEST(TheStatus, IsCriticalBeforePacemakerHasRecordedThatTheWritersServerIsDown)
     EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is the writer, but its server is down"));
 }
 
+TEST(TheStatus, IsCriticalIfTheReplicasHaveLostASilentWriterToo)
+{
+    AStatus status;
+    status.at.server("M1").facts.reset();
+    status.at.server("M2").facts->link->receiver = Receiver::connecting;
+    EXPECT_THAT(status.text(), StartsWith("WARNING"));
+
+    status.at.server("slave1").facts->link->receiver = Receiver::connecting;
+    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is the writer, but its server is down"));
+}
+
 TEST(TheStatus, IsCriticalWhenAReplicaIsWritableAndSaysThatFirst)
 {
     AStatus status;
