@@ -125,6 +125,8 @@ void list_watch_fields(auto& table, auto& state)
     table.field_if_set("clients.damaged_file", state.clients.damaged_file);
     table.field_if_set("clients.commit_wait", state.clients.commit_wait);
     table.field_if_set("clients.hung_server", state.clients.hung_server);
+    table.field_if_set("clients.added_connections", state.clients.added_connections);
+    table.field_if_set("clients.raised_limit", state.clients.raised_limit);
     table.field("busy_since_ms", state.busy_since_ms);
     table.field_if_set("is_stopping", state.is_stopping);
     table.field("report.daemons", state.report_check.daemons);

@@ -158,6 +158,9 @@ struct ClientView {
     std::optional<model::CommitWait> commit_wait = std::nullopt;
     /// The process of a server whose commits hang; otherwise 0.
     std::int64_t hung_server = 0;
+    /// By how much mmm_mond has raised max_connections, and to what. The next daemon takes it back.
+    int added_connections = 0;
+    std::uint64_t raised_limit = 0;
 
     bool operator==(const ClientView&) const = default;
 };

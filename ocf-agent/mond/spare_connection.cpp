@@ -26,11 +26,13 @@ constexpr std::chrono::seconds spare_renewal{30};
 void SpareConnection::keep(
     const mysql::Settings& settings, db::Server& server, const model::ClientLook& look)
 {
-    if (look.connected + static_cast<std::uint64_t>(added_) + least_free > look.limit) {
+    if (look.connected + static_cast<std::uint64_t>(view_->added_connections) + least_free >
+        look.limit) {
         return;
     }
     // A limit that somebody has set meanwhile stays.
-    if (const auto added = std::exchange(added_, 0); added > 0 && look.limit == raised_to_) {
+    if (const auto added = std::exchange(view_->added_connections, 0);
+        added > 0 && look.limit == view_->raised_limit) {
         log::failure(server.change_connection_limit(-added));
     }
     if (!look.is_writer) {
@@ -45,13 +47,14 @@ void SpareConnection::keep(
 
 void SpareConnection::make_room()
 {
-    const auto look = spare_ && added_ < most_added ? db::read_client_look(*spare_) : Error{};
+    const auto look =
+        spare_ && view_->added_connections < most_added ? db::read_client_look(*spare_) : Error{};
     if (look && look->connected == look->limit && db::change_connection_limit(*spare_, 1)) {
-        ++added_;
-        raised_to_ = look->limit + 1;
+        ++view_->added_connections;
+        view_->raised_limit = look->limit + 1;
         log::warning(
             cat("the administrators' connection is in use too: max_connections is ",
-                raised_to_,
+                view_->raised_limit,
                 " until clients have left"));
     }
 }

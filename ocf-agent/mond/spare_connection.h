@@ -7,6 +7,7 @@
 #include "lib/base/deadline.h"
 #include "lib/db/server.h"
 #include "lib/model/host/client_troubles.h"
+#include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
 
 #include <cstdint>
@@ -17,6 +18,11 @@ namespace mmm::mond {
 
 class SpareConnection {
 public:
+    explicit SpareConnection(mysql::ClientView& view)
+        : view_(&view)
+    {
+    }
+
     /// While there is room: connects, and takes back what make_room() has added.
     void keep(const mysql::Settings& settings, db::Server& server, const model::ClientLook& look);
 
@@ -33,8 +39,7 @@ private:
     std::optional<db::Connection> spare_;
     Deadline next_login_ = Deadline::after({});
     Deadline renewal_ = Deadline::after({});
-    int added_ = 0;
-    std::uint64_t raised_to_ = 0;
+    mysql::ClientView* view_;
 };
 
 } // namespace mmm::mond

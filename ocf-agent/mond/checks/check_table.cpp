@@ -155,7 +155,7 @@ void run_quick_checks(const ocf::Call& call, mysql::Settings settings)
     settle_child(settings);
     auto view = mysql::read_agent_state(settings.resource).clients;
     LocalServer local(settings);
-    SpareConnection spare;
+    SpareConnection spare(view);
     CommitProgress commits(settings);
     SessionWatch sessions(settings, local, spare);
     WriterProbe probe(settings, local, view);
