@@ -16,7 +16,7 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 @in_the_long_run
 class TheStatusPage(ClusterTest):
-    lab_arguments = ("--durability", "lossless")
+    lab_arguments = ("--durability", "lossless", "--timing", "product", "--fencing", "both")
 
     @classmethod
     def setUpClass(cls):
@@ -67,12 +67,34 @@ class TheStatusPage(ClusterTest):
                  ("#hosts td", f"writer({WRITER_IP})"),
                  ("#stale[hidden]", ""))
 
-    def test_follows_a_failover_and_says_when_it_is_stale(self):
-        writer, other = self.masters()
+    def open_page(self):
+        self.wait_until_whole()
         address = self.serve()
         self.browser = Browser()
         self.addCleanup(self.browser.close)
         self.browser.open(address)
+        return address
+
+    def test_after_a_fencing_test_a_backup_and_a_comparison(self):
+        """Its picture is docs/status-page.png."""
+        self.open_page()
+        self.see(("#facts dd", "untried"), ("#facts dd", "never (mmm_control compare)"))
+        writer, other = self.masters()
+        lab("power", writer, "off")
+        self.wait(f"writer={other}")
+        lab("power", writer, "on")
+        self.wait_until_whole()
+        self.run_on("slave1", "mmm_backup", "--dest-dir", "/var/lib/backups")
+        self.run_on(other, "mmm_control", "--strict", "compare")
+        self.see(("#facts dd", "last worked"), ("#facts dd", " ago"),
+                 ("#facts dd", f"{writer}, slave1 equal to {other}"),
+                 (f".link[data-from={writer}][data-to={other}]", "0 s"))
+        self.see_all_well(other, writer)
+        self.photograph("tried")
+
+    def test_follows_a_failover_and_says_when_it_is_stale(self):
+        address = self.open_page()
+        writer, other = self.masters()
         self.see_all_well(writer, other)
         self.assertEqual(self.browser.texts("#hosts td:first-child"), list(self.nodes))
         self.photograph("healthy")

@@ -62,7 +62,8 @@ def a_switchover_meets_a_prepared_xa_transaction(scene):
     scene.writes_for(10)
     assert scene.shell(former, "cat /run/mysqld/mysqld.pid") == server
     scene.sql(scene.other, "UPDATE app.paid SET n = 2 WHERE id = 2; XA COMMIT 'x'")
-    scene.wait_for("the rows", lambda: scene.shell(former, "mysql -Ne 'SELECT SUM(n) FROM app.paid' || true") == "3\n", 60)
+    total = "mysql -Ne 'SELECT SUM(n) FROM app.paid' || true"
+    scene.wait_for("the rows", lambda: scene.shell(former, total) == "3\n", 60)
     scene.sql(scene.other, "DROP TABLE app.paid")
 
 
