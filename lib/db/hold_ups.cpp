@@ -19,10 +19,10 @@ namespace {
 
 using Lock = model::ApplierHoldUp::Lock;
 
-/// Parallel workers wait for each other's rows for moments, which is no hold-up.
 constexpr std::string_view transactions_query =
     "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
-    " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited FROM information_schema.INNODB_TRX";
+    " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited, trx_lock_structs AS locks,"
+    " trx_rows_modified AS changes FROM information_schema.INNODB_TRX ORDER BY trx_started";
 
 Lock lock_in(const std::string& state)
 {
@@ -66,6 +66,7 @@ void add_applier_thread(
     const auto& session = sessions.text(row, "Id");
     const auto transaction = row_with(transactions, "session", session);
     const auto waited = seconds_in(transaction ? transactions.text(*transaction, "waited") : "");
+    // Parallel workers wait for each other's rows for moments, which is no hold-up.
     const bool waits_for_row = waited > std::chrono::seconds(1);
     hold_up.waits_for = std::max(hold_up.waits_for, waited);
     const auto lock = waits_for_row ? Lock::table : lock_in(sessions.text(row, "State"));
@@ -107,14 +108,27 @@ std::string client_in(const Rows& sessions, std::size_t row)
     return printable(name);
 }
 
+/// The transaction is older than the wait, and does not itself wait for a row.
+bool may_hold_lock(const model::LockWait& wait, const Rows& transactions, std::size_t row)
+{
+    return seconds_in(transactions.text(row, "age")) + std::chrono::seconds(1) >= wait.time &&
+           transactions.text(row, "waited").empty() &&
+           (!wait.is_for_row || transactions.text(row, "locks") != "0");
+}
+
+/// An applier thread that waits for its turn to commit is a victim of the hold-up, not its cause.
+bool waits_for_other_worker(const Rows& sessions, std::size_t row)
+{
+    return sessions.text(row, "User") == "system user" &&
+           sessions.text(row, "State").starts_with("Waiting for ");
+}
+
 /// `transactions` begin with the oldest.
 std::string
 likely_holder(const model::LockWait& wait, const Rows& sessions, const Rows& transactions)
 {
     for (std::size_t i = 0; i < transactions.size(); ++i) {
-        if (seconds_in(transactions.text(i, "age")) + std::chrono::seconds(1) < wait.time ||
-            !transactions.text(i, "waited").empty() ||
-            (wait.is_for_row && transactions.text(i, "locks") == "0")) {
+        if (!may_hold_lock(wait, transactions, i)) {
             continue;
         }
         const auto row = row_with(sessions, "Id", transactions.text(i, "session"));
@@ -174,6 +188,9 @@ model::ApplierHoldUp hold_up_in(const Rows& sessions, const Rows& transactions, 
         if (transactions.text(row, "session") == "0") {
             hold_up.oldest_prepared = std::max(
                 hold_up.oldest_prepared, std::optional(seconds_in(transactions.text(row, "age"))));
+        } else if (may_hold_lock({hold_up.waits_for, true}, transactions, row)) {
+            const auto session = row_with(sessions, "Id", transactions.text(row, "session"));
+            hold_up.session_may_hold_row |= session && !waits_for_other_worker(sessions, *session);
         }
     }
     return hold_up;
@@ -187,8 +204,10 @@ Result<model::ApplierHoldUp> read_applier_hold_up(Connection& connection)
             "checking what the replication SQL thread waits for");
     }
     // With a full disk this query may fail. The locks of tables are known all the same.
-    const auto transactions = connection.query(std::string(transactions_query)).value_or(Rows());
-    return hold_up_in(*sessions, transactions, connection.id());
+    const auto transactions = connection.query(std::string(transactions_query));
+    auto hold_up = hold_up_in(*sessions, transactions.value_or(Rows()), connection.id());
+    hold_up.transactions_unknown = !transactions;
+    return hold_up;
 }
 
 model::StalledWrites stalled_writes_in(const Rows& sessions, std::uint64_t own)
@@ -328,10 +347,7 @@ Result<model::ClientLook> read_client_look(Connection& connection)
         .logged = counter("Binlog_cache_use") + counter("Binlog_stmt_cache_use"),
         .rollbacks = counter("Handler_rollback"),
         .wanted_rollbacks = counter("Com_rollback")};
-    const auto transactions = connection.query(
-        "SELECT trx_mysql_thread_id AS session, TIMESTAMPDIFF(SECOND, trx_started, NOW()) AS age,"
-        " TIMESTAMPDIFF(SECOND, trx_wait_started, NOW()) AS waited, trx_lock_structs AS locks,"
-        " trx_rows_modified AS changes FROM information_schema.INNODB_TRX ORDER BY trx_started");
+    const auto transactions = connection.query(std::string(transactions_query));
     RETURN_IF_ERROR(transactions);
     // Listing thousands of idle sessions is costly. Who waits for a lock counts as running, like
     // this session and MySQL's event scheduler.

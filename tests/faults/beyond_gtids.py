@@ -67,6 +67,25 @@ def a_switchover_meets_a_prepared_xa_transaction(scene):
     scene.sql(scene.other, "DROP TABLE app.paid")
 
 
+@scenario(moves=1, servers=BOTH)
+def a_reader_locks_a_row_beside_a_prepared_xa_transaction(scene):
+    """The former writer's replication waits for the reader, so its server is not restarted."""
+    former = scene.writer_
+    make(scene, "paid", "CREATE TABLE app.paid (id INT PRIMARY KEY)")
+    make(scene, "prices", "CREATE TABLE app.prices (id INT PRIMARY KEY, n INT) SELECT 1 AS id, 0 AS n")
+    scene.sql(former, PREPARE)
+    server = scene.shell(former, "cat /run/mysqld/mysqld.pid")
+    scene.move_to(scene.other)
+    with scene.session(former, "BEGIN; SELECT * FROM app.prices LOCK IN SHARE MODE; DO SLEEP(15); COMMIT"):
+        sleepers = "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE STATE = 'User sleep'"
+        scene.wait_for("the reader's lock", lambda: scene.sql(former, sleepers) == "1")
+        scene.sql(scene.other, "UPDATE app.prices SET n = 1")
+        price = "mysql -Ne 'SELECT n FROM app.prices' || true"
+        scene.wait_for("the new price", lambda: scene.shell(former, price) == "1\n", 60)
+    assert scene.shell(former, "cat /run/mysqld/mysqld.pid") == server, "the server was restarted"
+    scene.sql(scene.other, "XA COMMIT 'x'; DROP TABLE app.paid, app.prices")
+
+
 @scenario(moves=1)
 def the_writer_dies_in_an_xa_commit(scene):
     """The replicas have committed. The former writer does so too, although its recovery leaves it prepared."""

@@ -27,10 +27,11 @@ OwnXa judge_own_xa(const ApplierHoldUp& hold_up, std::chrono::seconds since_demo
     using namespace std::chrono_literals;
     // The server counts whole seconds.
     if (hold_up.oldest_prepared && *hold_up.oldest_prepared + 1s >= since_demotion) {
-        return hold_up.waits_for >= 5s ? OwnXa::blocks : OwnXa::may_block;
+        const bool blocks = hold_up.waits_for >= 5s && !hold_up.session_may_hold_row;
+        return blocks ? OwnXa::blocks : OwnXa::may_block;
     }
     // A transaction may still have the session that the demotion has killed.
-    return since_demotion < 30s ? OwnXa::may_block : OwnXa::gone;
+    return since_demotion < 30s || hold_up.transactions_unknown ? OwnXa::may_block : OwnXa::gone;
 }
 
 std::vector<ClientSession> suspects_of_lock(std::vector<ClientSession> sessions, bool is_first_try)

@@ -106,6 +106,11 @@ struct ApplierHoldUp {
     /// The age of the oldest transaction that has no session, as a prepared XA transaction has
     /// none.
     std::optional<std::chrono::seconds> oldest_prepared = std::nullopt;
+    /// True if a client's transaction, or that of a working applier thread, has had locks since
+    /// before that wait.
+    bool session_may_hold_row = false;
+    /// True if InnoDB has not listed its transactions, so that only locks of tables are known.
+    bool transactions_unknown = false;
 
     bool operator==(const ApplierHoldUp&) const = default;
 };

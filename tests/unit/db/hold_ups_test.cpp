@@ -37,6 +37,27 @@ TEST(AnApplier, MayWaitForATransactionWithoutASession)
     EXPECT_EQ(applier_in("Updating", "", {{"7", "9", "8"}}).oldest_prepared, std::nullopt);
 }
 
+TEST(AnApplier, MayWaitForAnOlderSessionThatHasLocks)
+{
+    const auto may_wait_for = [](const char* user, const char* state, Rows::Row transaction) {
+        return hold_up_in(
+                   process_list(
+                       {{"7", "system user", "Slave_worker", "5", "Updating", ""},
+                        {"8", user, "Query", "5", state, ""}}),
+                   {{"session", "age", "waited", "locks"},
+                    {{"7", "9", "8", "2"}, std::move(transaction)}},
+                   1)
+            .session_may_hold_row;
+    };
+    EXPECT_TRUE(may_wait_for("app", "", {"8", "20", std::nullopt, "2"}));
+    EXPECT_TRUE(may_wait_for("system user", "Updating", {"8", "20", std::nullopt, "2"}));
+    EXPECT_FALSE(may_wait_for("app", "", {"8", "3", std::nullopt, "2"})) << "it began later";
+    EXPECT_FALSE(may_wait_for("app", "", {"8", "20", std::nullopt, "0"})) << "it only reads";
+    EXPECT_FALSE(may_wait_for("app", "", {"8", "20", "6", "2"})) << "it waits too";
+    EXPECT_FALSE(may_wait_for(
+        "system user", "Waiting for prior transaction to commit", {"8", "9", std::nullopt, "2"}));
+}
+
 TEST(AClient, WaitsForTheOldestTransactionThatHasLocks)
 {
     const Rows sessions{

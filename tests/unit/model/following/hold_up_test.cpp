@@ -36,6 +36,15 @@ TEST(AFormerWriter, RestartsOnlyIfItsOwnXaTransactionMayHoldTheRow)
     EXPECT_EQ(judge_own_xa({.waits_for = 5s}, 10s), OwnXa::may_block);
 }
 
+TEST(AFormerWriter, KeepsWatchingWhileItCannotTellWhoHoldsTheRow)
+{
+    using namespace std::chrono_literals;
+    EXPECT_EQ(
+        judge_own_xa({.waits_for = 9s, .oldest_prepared = 99s, .session_may_hold_row = true}, 100s),
+        OwnXa::may_block);
+    EXPECT_EQ(judge_own_xa({.transactions_unknown = true}, 100s), OwnXa::may_block);
+}
+
 TEST(AHeldUpReplica, EndsLocalSessionsFirstAndSparesTheAgents)
 {
     using std::chrono::seconds;
