@@ -241,9 +241,8 @@ void read_sections(const XmlElement& root, model::ClusterStatus& status)
     }
     if (const auto failures = root.child("failures")) {
         for (const auto& failure : failures->children("failure")) {
-            if (!is_degraded(failure)) {
-                status.failures.push_back(read_failure(failure));
-            }
+            auto& list = is_degraded(failure) ? status.degraded : status.failures;
+            list.push_back(read_failure(failure));
         }
     }
     if (const auto history = root.child("node_history")) {

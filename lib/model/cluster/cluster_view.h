@@ -122,6 +122,8 @@ struct ClusterStatus {
     /// What Pacemaker's fencer has said of the devices that name no hosts: the nodes that each can
     /// fence. Empty if it was not asked.
     std::optional<std::map<std::string, std::vector<std::string>>> fence_targets = {};
+    /// Monitors that have reported a degraded server. The cluster does not count them as failures.
+    std::vector<FailedAction> degraded = {};
 
     [[nodiscard]] const ClusterNode* find_node(std::string_view name) const
     {

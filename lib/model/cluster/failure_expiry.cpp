@@ -39,7 +39,7 @@ std::optional<std::int64_t> parse_interval(std::string_view text)
                                                       : std::nullopt;
 }
 
-bool should_be_monitored(const ClusterStatus& status, const MmmView& roles, const std::string& host)
+bool may_lack_monitor(const ClusterStatus& status, const MmmView& roles, const std::string& host)
 {
     const auto* own = roles.find_host(host);
     const auto is_managed = [&](const auto& each) {
@@ -50,7 +50,8 @@ bool should_be_monitored(const ClusterStatus& status, const MmmView& roles, cons
     };
     return status.quorate && !status.maintenance_mode && own != nullptr && own->running &&
            !own->maintenance && std::ranges::any_of(status.instances, is_managed) &&
-           std::ranges::none_of(status.failures, is_own);
+           std::ranges::none_of(status.failures, is_own) &&
+           std::ranges::any_of(status.degraded, is_own);
 }
 
 std::vector<std::string> FailureExpiry::overdue_hosts(

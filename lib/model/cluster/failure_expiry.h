@@ -19,9 +19,9 @@ namespace mmm::model {
 /// Seconds of an interval as Pacemaker reads it: "5s", "2min", "PT5S"; nothing for anything else.
 std::optional<std::int64_t> parse_interval(std::string_view text);
 
-/// True if the host's server is managed and has not failed, so that Pacemaker should monitor it.
-bool should_be_monitored(
-    const ClusterStatus& status, const MmmView& roles, const std::string& host);
+/// True if Pacemaker should monitor the host's server, but has the record of a degraded result. It
+/// takes that for a monitor that runs, and so starts none after a maintenance (seen with 2.1.5).
+bool may_lack_monitor(const ClusterStatus& status, const MmmView& roles, const std::string& host);
 
 class FailureExpiry {
 public:

@@ -15,8 +15,6 @@ namespace mmm::mond {
 
 constexpr std::chrono::seconds budget{3};
 
-/// Pacemaker takes the record of a degraded result for a monitor that runs, and so starts none
-/// after a maintenance (seen with 2.1.5). Without such a record the clean-up does nothing.
 void StaleFailures::revive_monitor(const ocf::Call& call)
 {
     constexpr std::int64_t longest_pause_ms = 15000;
@@ -31,12 +29,11 @@ void StaleFailures::revive_monitor(const ocf::Call& call)
     const auto roles = view ? model::view_roles(*view, resource) : view.error();
     // No monitor runs during a long promotion either.
     const bool is_due =
-        roles && model::should_be_monitored(view->status, *roles, node) &&
+        roles && model::may_lack_monitor(view->status, *roles, node) &&
         tools.is_idle(view->status.dc, call.deadline.within(budget)).value_or(false);
     looks_without_monitor_ = is_due ? looks_without_monitor_ + 1 : 0;
-    // Once is enough, also where the monitors are just rare.
     if (looks_without_monitor_ == 2) {
-        log::info("no monitor has run for a while: clearing its old results, if there are any");
+        log::info("no monitor has run for a while: clearing its degraded result");
         if (const auto cleared =
                 tools.clean_up_resource({.resource = resource, .node = node}, call.deadline);
             !cleared) {

@@ -266,6 +266,7 @@ TEST(AStatus, TakesADegradedResultForNoFailure)
     ASSERT_TRUE(status);
     ASSERT_EQ(status->failures.size(), 1U);
     EXPECT_EQ(status->failures[0].node, "n3");
+    EXPECT_EQ(status->degraded.size(), 2U);
 }
 
 TEST(AStatus, TellsAReasonAsTheAgentGaveIt)

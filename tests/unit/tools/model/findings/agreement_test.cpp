@@ -655,19 +655,23 @@ TEST(Readers, MayBeKeptOffTheWriter)
     EXPECT_THAT(all_text(judged), HasSubstr("spare-the-writer"));
 }
 
-TEST(AServer, ShouldBeMonitoredUnlessItIsLeftAloneOrHasFailed)
+TEST(AServer, MayLackItsMonitorOnlyAfterADegradedResult)
 {
     ACluster cluster;
-    const auto should = [&](const std::string& host) {
-        return should_be_monitored(cluster.view.status, *view_roles(cluster.view, {}), host);
+    const auto may_lack = [&](const std::string& host) {
+        return may_lack_monitor(cluster.view.status, *view_roles(cluster.view, {}), host);
     };
+    EXPECT_FALSE(may_lack("M1")) << "its monitors are just rare";
+    for (const auto* host : {"M1", "M2", "slave1"}) {
+        cluster.view.status.degraded.push_back({"mysql", host, "monitor", "", "busy", 9000});
+    }
     cluster.database_stopped("M2");
     cluster.view.status.failures.push_back({"mysql", "slave1", "monitor", "", "first", 9000});
-    EXPECT_TRUE(should("M1"));
-    EXPECT_FALSE(should("M2"));
-    EXPECT_FALSE(should("slave1"));
+    EXPECT_TRUE(may_lack("M1"));
+    EXPECT_FALSE(may_lack("M2"));
+    EXPECT_FALSE(may_lack("slave1"));
     cluster.managed(false);
-    EXPECT_FALSE(should("M1"));
+    EXPECT_FALSE(may_lack("M1"));
 }
 
 TEST(AFailure, IsOverdueOnlyLongAfterItsTimeOut)
