@@ -121,7 +121,7 @@ def tell_progress(entries, state):
 
 def write_documents(entries):
     catalogue, state = catalogue_by_server(), ledger.source_state()
-    record.write_document(record.overview(entries, catalogue), record.RELIABILITY)
+    record.write_document(record.overview(entries, catalogue, state), record.RELIABILITY)
     record.write_document(f"{record.by_state(entries, state)}\n\n{record.by_scenario(entries, catalogue, state)}", record.RESULTS)
     servers = server_table.table(entries, kinds.KINDS, LATER_SERIES, server_table.scenarios_of_machines())
     record.write_document(servers, record.README)

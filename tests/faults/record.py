@@ -8,12 +8,12 @@ from support.lab_cluster import REPOSITORY
 from faults.ledger import grouped, total
 
 MIX = "random-mix"
-MIXES = (MIX, "random-mix-at-full-load")
+MIXES = {MIX: "mixed faults", "random-mix-at-full-load": "mixed faults at full load"}
 RELIABILITY = os.path.join(REPOSITORY, "docs", "reliability.md")
 RESULTS = os.path.join(REPOSITORY, "tests", "faults", "results.md")
 README = os.path.join(REPOSITORY, "README.md")
 BEGIN, END = "<!-- ledger: begin -->", "<!-- ledger: end -->"
-OVERVIEW = ("server", "scenarios", "passed", "failed", "not run", "runs of mixed faults", "failed")
+OVERVIEW = ("server", "scenarios", "passed with this version", "passed before its last repairs", "failed", "not run")
 TOTALS = ("state", "last run", "runs", "failed", "acknowledged", "lost", "twice", "two writers")
 MOST_FOR_A_LINE = 5  # of a server's scenarios; with more it has a row in the overview
 
@@ -26,18 +26,22 @@ def table(head, rows):
     return "\n".join([row(*head), "|" + "---|" * len(head), *rows])
 
 
-def overview(entries, catalogue):
-    """catalogue: server -> names of its scenarios. A scenario has failed when any of its runs has."""
+def overview(entries, catalogue, state):
+    """catalogue: server -> names of its scenarios. A scenario has failed when any of its runs has, on whatever state.
+    Mixed faults are counted by their runs."""
     known = {(entry.scenario, entry.server): entry for entry in entries}
 
-    def line(server, names):
+    def lines(server, names):
         ran = [known[name, server] for name in names if (name, server) in known]
+        now = sum(1 for entry in ran if not entry.failed and entry.state == state)
         failed = sum(1 for entry in ran if entry.failed)
-        mixes = [known[name, server] for name in MIXES if (name, server) in known]
-        mixed = total(mixes) if mixes else None
-        return row(server, len(names), len(ran) - failed, failed, len(names) - len(ran),
-                   *((mixed.runs, mixed.failed) if mixed else (0, "-")))
-    return table(OVERVIEW, [line(server, names) for server, names in sorted(catalogue.items()) if len(names) > MOST_FOR_A_LINE])
+        yield row(server, len(names), now, len(ran) - now - failed, failed, len(names) - len(ran))
+        for name, title in MIXES.items():
+            if mix := known.get((name, server)):
+                passes = (mix.passed, 0) if mix.state == state else (0, mix.passed)
+                yield row(f"{server}, {title}", mix.runs, *passes, mix.failed, "-")
+    return table(OVERVIEW, [line for server, names in sorted(catalogue.items()) if len(names) > MOST_FOR_A_LINE
+                            for line in lines(server, names)])
 
 
 def by_state(entries, state):

@@ -123,7 +123,7 @@ class ASession(unittest.TestCase):
 
     def test_mixes_faults_at_full_load_under_a_name_of_their_own(self):
         scenario = next(self.plan("--full-load")[0])[0]
-        self.assertEqual((scenario.name, scenario.at_full_load), (record.MIXES[1], True))
+        self.assertEqual((scenario.name, scenario.at_full_load), (list(record.MIXES)[1], True))
 
     def test_without_time_begins_no_run(self):
         self.assertEqual(main.run([job("a")], main.parse(["--for", "0"]), "now"), [])
@@ -135,7 +135,8 @@ class TheSummary(unittest.TestCase):
     catalogue = {"s": list("abcdef"), "t": ["a"]}
 
     def test_counts_what_has_failed_or_not_run(self):
-        self.assertEqual(record.overview(self.entries, self.catalogue).splitlines()[2:], ["| s | 6 | 2 | 1 | 3 | 1 | 1 |"])
+        self.assertEqual(record.overview(self.entries, self.catalogue, "now").splitlines()[2:],
+                         ["| s | 6 | 1 | 1 | 1 | 3 |", "| s, mixed faults | 1 | 0 | 0 | 1 | - |"])
 
     def test_says_what_ran_before_a_repair(self):
         self.assertEqual(record.by_state(self.entries, "now").splitlines()[2:],
