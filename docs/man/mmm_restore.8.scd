@@ -18,7 +18,8 @@ mmm_restore - restore a backup, to any point in time
 
 *mmm_restore* unpacks a backup of *mmm_backup*(8), starts a private server on it, and opens every table. Then it replaces
 this host's data. The cluster stops the host's server only for that exchange. The old data is removed when the host replicates
-from the primary again. It is kept until *--remove-old* if there was no primary, and in the first two cases that *mmm_clone*(8) lists.
+from the primary again. It is kept until *--remove-old* if there was no primary or the restore was interrupted, and in the
+first two cases that *mmm_clone*(8) lists.
 
 The archived logs are applied to the backup: all of them, or up to a point in time or a transaction. A missing transaction or a
 damaged file is reported before anything is changed.

@@ -116,6 +116,8 @@ class MariaDB1011(Backups):
         self.assertEqual(code, 0, said)
         self.assertIn("OK: slave1 has the data of the restore that was interrupted, and replicates", said)
         self.wait_until_whole()
+        self.assertIn("mmm_restore --remove-old", self.run_on("M1", "sh", "-c", "mmm_control why slave1; true"))
+        self.run_on("slave1", "mmm_restore", "--remove-old")
 
     def test_keep_the_data_of_a_host_that_is_promoted_between_the_check_and_the_stop(self):
         writer, other = self.masters()

@@ -44,7 +44,10 @@ class Clones(MovesOnAServer):
     def assert_clean(self, host):
         """Nothing of a transfer is left anywhere, soon after its end."""
         self.wait_for("no resource to be left", lambda: "mmm-clone" not in self.run_on("M1", "cibadmin", "--query"))
-        self.wait_for("nothing to be left", lambda: not self.run_on(host, "sh", "-c", LEFT_BY_A_TRANSFER).strip())
+
+        def left():
+            return self.run_on(host, "sh", "-c", LEFT_BY_A_TRANSFER).strip()
+        self.wait_for(lambda: f"nothing to be left, but there is {left()}", lambda: not left())
 
     def begin(self, host, *options):
         """mmm_clone in the background, once data is coming."""
