@@ -14,6 +14,7 @@ from mmmlab import debian_tree
 from root import REPOSITORY, run
 from support.restores import in_the_long_run
 
+LOCAL_AUTHORITIES = "/usr/local/share/ca-certificates"  # a site's mirror may have a certificate of theirs
 # The tree becomes the root, which the lab's namespaces need. Whatever runs there ends with the command. The clone has the
 # place of this repository, and this machine's ccache, so that the compiler need not repeat what it has done here.
 ENTER = """set -e
@@ -49,6 +50,8 @@ class OnACleanDebian12(unittest.TestCase):
         debian_tree.bootstrap(cls.tree, cls.codename, root.mirror()[0])
         debian_tree.install(cls.tree, "git")  # and no service starts: the network is this machine's
         shutil.copy(shutil.which("micromamba"), os.path.join(cls.tree, "usr/bin"))
+        if os.path.isdir(LOCAL_AUTHORITIES):
+            shutil.copytree(LOCAL_AUTHORITIES, cls.tree + LOCAL_AUTHORITIES, dirs_exist_ok=True)
         root.write(os.path.join(cls.tree, "etc/apt/apt.conf.d/yes"), 'APT::Get::Assume-Yes "true";\n')
         cls.typed(f"git config --global safe.directory '*'; git clone -q file:///srv/origin {REPOSITORY}", "/")
 
