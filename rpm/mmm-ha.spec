@@ -320,7 +320,7 @@ fi
 %{_unitdir}/mmm-health.service
 
 %changelog
-* Wed Jan 06 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.7.0-1
+* Fri Jan 08 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.7.0-1
 - CHANGELOG.md says what is new, and what to do after the upgrade.
 
 * Mon Jan 04 2027 mmm-ha contributors <mmm-ha@users.noreply.github.com> - 0.6.0-1
