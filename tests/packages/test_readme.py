@@ -67,6 +67,7 @@ class OnACleanDebian12(unittest.TestCase):
         for command in block_behind("**Make the packages**"):
             self.typed(command)
         self.assertEqual(self.typed("mmm_control --version"), f"mmm_control {packages.version()}\n")
+        self.assertNotRegex(self.typed("readelf --dynamic /usr/sbin/mmm_control"), "RPATH|RUNPATH")
 
     def test_2_the_demo_fails_over(self):
         self.assertIn("lost 0, duplicated 0, longest interruption", self.typed(block_behind("**See it**")[0]))
