@@ -30,13 +30,13 @@ def chroot(lower, upper, work, root, *argv):
     return run(debian_tree.entering(root, argv, lower, upper, work), env=debian_tree.environment())
 
 
-def mirror():
+def mirror(label="Debian"):
     """(address, codename) of the Debian that this machine's apt uses."""
     said = run(["apt-get", "indextargets", "--format", "$(ORIGIN)/$(LABEL) $(REPO_URI) $(CODENAME)", "Created-By: Packages"])
     for origin, address, codename in (line.split() for line in said.splitlines() if line.count(" ") == 2):
-        if origin == "Debian/Debian" and not codename.endswith("-updates"):
+        if origin == f"Debian/{label}" and not codename.endswith("-updates"):
             return address, codename
-    raise AssertionError("no Debian mirror among the machine's apt sources (apt-get update?)")
+    raise AssertionError(f"no {label} mirror among the machine's apt sources (apt-get update?)")
 
 
 def dependencies(debs):

@@ -48,6 +48,9 @@ class OnACleanDebian12(unittest.TestCase):
         cls.addClassCleanup(shutil.rmtree, cls.tree)
         os.chmod(cls.tree, 0o755)
         debian_tree.bootstrap(cls.tree, cls.codename, root.mirror()[0])
+        # Debian's installer adds this source, and debootstrap does not. Debian 12 has clang 22 only there.
+        root.write(os.path.join(cls.tree, "etc/apt/sources.list.d/security.list"),
+                   f"deb {root.mirror('Debian-Security')[0]} {cls.codename}-security main\n")
         debian_tree.install(cls.tree, "git")  # and no service starts: the network is this machine's
         shutil.copy(shutil.which("micromamba"), os.path.join(cls.tree, "usr/bin"))
         if os.path.isdir(LOCAL_AUTHORITIES):
