@@ -242,26 +242,41 @@ Result<std::vector<ListedNode>> PacemakerTools::read_nodes(Deadline deadline) co
 
 Result<bool> PacemakerTools::is_down(std::string_view node, Deadline deadline) const
 {
-    if (node.contains('\'')) {
-        return Error{
-            Errc::bad_parameter,
-            cat("the name of the node \"",
-                node,
-                "\" contains a single quote, which mmm-ha does not support; rename the node")};
-    }
+    const auto state = node_state_xpath(node);
+    RETURN_IF_ERROR(state);
     const auto found = query(
         Call{
             .tool = "cibadmin",
             .options =
                 {"--query",
                  "--no-children",
-                 cat("--xpath=/cib/status/node_state[@uname='",
-                     node,
-                     "'][@join='down'][@expected='down']")},
+                 cat("--xpath=", *state, "[@join='down'][@expected='down']")},
             .purpose = cat("ask whether \"", node, "\" is down")},
         deadline);
     RETURN_IF_ERROR(found);
     return !found->empty();
+}
+
+Result<model::NodeHistory> PacemakerTools::read_node_history(
+    std::string_view node, std::string_view resource, Deadline deadline) const
+{
+    const auto state = node_state_xpath(node);
+    RETURN_IF_ERROR(state);
+    const auto last_action =
+        cat(*state,
+            "//lrm_resource[@id='",
+            resource,
+            "' or starts-with(@id,'",
+            resource,
+            ":')]/lrm_rsc_op[contains(@id,'_last_0')]");
+    const auto found = query(
+        Call{
+            .tool = "cibadmin",
+            .options = {"--query", "--no-children", cat("--xpath=", *state, "|", last_action)},
+            .purpose = cat("read the resource history of \"", node, "\"")},
+        deadline);
+    RETURN_IF_ERROR(found);
+    return parse_node_history(*found);
 }
 
 Result<bool> PacemakerTools::fences_by_silence(Deadline deadline) const

@@ -8,6 +8,7 @@
 #include "lib/base/result.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/broker_message.h"
+#include "lib/model/cluster/node_history.h"
 #include "lib/model/term/record_epoch.h"
 
 #include <chrono>
@@ -162,6 +163,9 @@ public:
 
     /// True if the node was fenced or shut down cleanly, and has not rejoined since.
     [[nodiscard]] Result<bool> is_down(std::string_view node, Deadline deadline) const;
+
+    [[nodiscard]] Result<model::NodeHistory>
+    read_node_history(std::string_view node, std::string_view resource, Deadline deadline) const;
 
     /// True if a device of type fence_mmm asks no status program, and so takes silence for "off".
     [[nodiscard]] Result<bool> fences_by_silence(Deadline deadline) const;

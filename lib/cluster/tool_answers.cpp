@@ -6,6 +6,9 @@
 #include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 
+#include <algorithm>
+#include <cstdint>
+
 namespace mmm::cluster {
 
 namespace {
@@ -42,6 +45,21 @@ std::string reason(const ProgramOutput& output)
 {
     const auto lines = split(output.standard_error, "\n");
     return lines.empty() ? cat("exit code ", output.exit_status) : std::string(trim(lines.front()));
+}
+
+model::NodeHistory::LastAction last_action_in(std::string_view element)
+{
+    using LastAction = model::NodeHistory::LastAction;
+    const auto operation = quoted_value(element, " operation");
+    const auto code = quoted_value(element, " rc-code");
+    const bool has_run = quoted_value(element, " op-status") == "0";
+    const bool has_succeeded = has_run && (code == "0" || code == "190"); // 190: degraded
+    const bool found_no_server = has_run && operation == "monitor" && code == "7";
+    if (operation == "start") {
+        return LastAction::started; // whatever its result: a start opens no server
+    }
+    return found_no_server || (has_succeeded && operation != "promote") ? LastAction::closed
+                                                                        : LastAction::other;
 }
 
 } // namespace
@@ -93,6 +111,40 @@ std::string value_of(const BrokerAnswer& values, std::string_view node)
 {
     const auto found = values.find(node);
     return found == values.end() ? "" : found->second;
+}
+
+Result<std::string> node_state_xpath(std::string_view node)
+{
+    if (node.contains('\'')) {
+        return Error{
+            Errc::bad_parameter,
+            cat("the name of the node \"",
+                node,
+                "\" contains a single quote, which mmm-ha does not support; rename the node")};
+    }
+    return cat("/cib/status/node_state[@uname='", node, "']");
+}
+
+model::NodeHistory parse_node_history(std::string_view elements)
+{
+    using Presence = model::NodeHistory::Presence;
+    model::NodeHistory history;
+    for (const auto& element : split(elements, "\n")) {
+        if (element.contains("<lrm_rsc_op ")) {
+            // A clone can have several instances on record. The least safe one counts.
+            history.last_action = std::max(history.last_action, last_action_in(element));
+        } else if (element.contains("<node_state ")) {
+            // From Pacemaker 2.1.7 on, crmd is the time at which the node came online, or 0.
+            const auto controller = quoted_value(element, " crmd");
+            const bool is_online =
+                controller == "online" || parse_number<std::int64_t>(controller) > 0;
+            const bool is_down = quoted_value(element, " join") == "down" &&
+                                 quoted_value(element, " expected") == "down";
+            history.presence =
+                is_down ? Presence::down : (is_online ? Presence::online : Presence::lost);
+        }
+    }
+    return history;
 }
 
 void add_node(std::vector<std::string>& options, std::string_view node)

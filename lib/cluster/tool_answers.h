@@ -6,6 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/broker_message.h"
+#include "lib/model/cluster/node_history.h"
 
 #include <string>
 #include <string_view>
@@ -28,6 +29,13 @@ std::string quoted_value(std::string_view line);
 
 /// Empty when the broker's answer has no value for that node.
 std::string value_of(const BrokerAnswer& values, std::string_view node);
+
+/// Returns the XPath of the node's element in the status section. Errors: bad_parameter for a name
+/// that XPath cannot quote.
+Result<std::string> node_state_xpath(std::string_view node);
+
+/// Parses a node_state element and the lrm_rsc_op elements of last actions, one element per line.
+model::NodeHistory parse_node_history(std::string_view elements);
 
 /// Does nothing for an empty name, which means this node.
 void add_node(std::vector<std::string>& options, std::string_view node);

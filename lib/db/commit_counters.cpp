@@ -3,6 +3,7 @@
 #include "lib/db/commit_counters.h"
 
 #include "lib/base/text.h"
+#include "lib/db/mysql_semi_sync.h"
 #include "lib/model/server/server_version.h"
 
 namespace mmm::db {
@@ -10,7 +11,9 @@ namespace mmm::db {
 Result<model::CommitCounters> read_commit_counters(Connection& connection)
 {
     if (!model::is_mariadb(connection.server_version())) {
-        return Error{Errc::unsupported, "only MariaDB counts its replicas' acknowledgements"};
+        const auto status = read_mysql_semi_sync_status(connection);
+        RETURN_IF_ERROR(status);
+        return model::CommitCounters{.replicas = status->replicas};
     }
     // With GLOBAL the server would add up the status of all sessions, for the same answer.
     const auto status = connection.query("SHOW STATUS LIKE 'Rpl_semi_sync_master%'");
@@ -27,6 +30,8 @@ Result<model::CommitCounters> read_commit_counters(Connection& connection)
             counters.unacknowledged = value;
         } else if (name.ends_with("_get_ack")) {
             counters.replies = value;
+        } else if (name.ends_with("_clients")) {
+            counters.replicas = value;
         }
     }
     return counters;
@@ -34,6 +39,9 @@ Result<model::CommitCounters> read_commit_counters(Connection& connection)
 
 Result<unsigned> read_extra_port(Connection& connection)
 {
+    if (!model::is_mariadb(connection.server_version())) {
+        return 0U;
+    }
     const auto rows = connection.query("SELECT @@global.extra_port AS port");
     RETURN_IF_ERROR(rows);
     return parse_number<unsigned>(rows->text(0, "port")).value_or(0);

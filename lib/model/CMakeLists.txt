@@ -16,7 +16,7 @@ mmm_library(mmm_model
     notes/host_notes.cpp notes/own_data.cpp notes/power_loss.cpp
     recovery/crashed_start.cpp binlog/xa_recovery.cpp
     writer/alone.cpp writer/backlog.cpp writer/host_facts.cpp writer/plan.cpp writer/survey.cpp writer/writer_lease.cpp
-    writer/writer_plans.cpp writer/killed_commits.cpp
+    writer/writer_plans.cpp writer/killed_commits.cpp writer/replica_silence.cpp promotion/former_writer.cpp
     following/worker_watch.cpp
     following/chores.cpp following/follow_by_gtid.cpp following/follow_source.cpp following/following.cpp following/hold_up.cpp
     following/place_links.cpp following/place_plans.cpp following/repair.cpp following/ring_limit.cpp following/stopped_replicas.cpp

@@ -11,30 +11,49 @@ namespace mmm::net {
 
 namespace {
 
-std::string hold_table(unsigned port)
+std::string_view suffix_of(TableKind kind)
 {
-    return cat(" inet mmm_hold_", port, " ");
+    return kind == TableKind::owned ? "_owned " : " ";
+}
+
+std::string hold_table(unsigned port, TableKind kind = TableKind::lasting)
+{
+    return cat(" inet mmm_hold_", port, suffix_of(kind));
+}
+
+std::string table_creation(const std::string& table, TableKind kind)
+{
+    return cat("add table", table, kind == TableKind::owned ? "{ flags owner; }\n" : "\n");
+}
+
+/// The owned copy comes second, so that the lasting table sees every sender.
+std::string server_chains(const std::string& table, TableKind kind)
+{
+    const auto end = kind == TableKind::owned ? " priority 1; }\n" : " priority 0; }\n";
+    return cat("add chain", table, "requests { type filter hook input", end) +
+           cat("add chain", table, "answers { type filter hook output", end);
 }
 
 /// nftables refuses to delete a table that is not there.
-std::string table_removal(const std::string& table)
+std::string table_removal(const std::string& table, TableKind kind = TableKind::lasting)
 {
-    return cat("add table", table, "\ndelete table", table, "\n");
+    return cat(table_creation(table, kind), "delete table", table, "\n");
 }
 
-std::string lease_table(std::string_view family, unsigned port)
+std::string lease_table(std::string_view family, unsigned port, TableKind kind)
 {
-    return cat(" ", family, " mmm_lease_", port, " ");
+    return cat(" ", family, " mmm_lease_", port, suffix_of(kind));
 }
 
 /// A table's set `leased` has the `elements` for the time `left`.
 std::string leased_set(
     const std::string& table,
+    TableKind kind,
     std::string_view type,
     const std::vector<std::string>& elements,
     std::chrono::milliseconds left)
 {
-    auto rules = cat("add table", table, "\nflush table", table, "\n");
+    auto rules = cat(table_creation(table, kind), "flush table", table, "\n");
     rules += cat("add set", table, "leased { type ", type, "; flags timeout; }\n");
     rules += cat("flush set", table, "leased\n");
     for (const auto& element : elements) {
@@ -66,18 +85,51 @@ std::string isolation_rules(const std::string& table, const Isolation& isolation
     return cat(rules, in, "meta l4proto @watched meta l4proto != @talking drop\n");
 }
 
-} // namespace
-
-std::string hold_rules(const Hold& hold)
+/// `first_rules` come before those that accept a leased host's packets.
+std::string expiry_rules(
+    const LeasedServer& server,
+    std::chrono::milliseconds left,
+    TableKind kind,
+    const std::string& first_rules)
 {
-    const auto table = hold_table(hold.port);
+    const auto table = lease_table("inet", server.port, kind);
     const auto in = cat("add rule", table, "requests ");
     const auto out = cat("add rule", table, "answers ");
-    auto rules = cat("add table", table, "\n");
+    auto rules = leased_set(table, kind, "nf_proto", {"ipv4", "ipv6"}, left);
+    rules += server_chains(table, kind);
+    rules += first_rules;
+    rules += cat(in, "meta nfproto @leased accept\n", out, "meta nfproto @leased accept\n");
+    rules += cat(in, "tcp dport ", server.port, " drop\n");
+    rules += address_rules(in, "daddr", server.addresses, "drop");
+    rules += cat(out, "tcp flags & rst == rst accept\n");
+    rules +=
+        cat(out, "tcp sport ", server.port, " drop\n", out, "tcp dport ", server.port, " drop\n");
+    rules += server.user == 0 ? "" : cat(out, "meta skuid ", server.user, " drop\n");
+    rules += address_rules(out, "saddr", server.addresses, "drop");
+
+    const auto arp = lease_table("arp", server.port, kind);
+    rules += leased_set(arp, kind, "ether_type", {"ip"}, left);
+    rules += cat("add chain", arp, "answers { type filter hook output priority 0; }\n");
+    rules += cat("add rule", arp, "answers arp ptype @leased accept\n");
+    for (const auto& address : server.addresses) {
+        if (address.family == Family::ipv4) {
+            rules += cat("add rule", arp, "answers arp saddr ip ", to_text(address), " drop\n");
+        }
+    }
+    return rules;
+}
+
+} // namespace
+
+std::string hold_rules(const Hold& hold, TableKind kind)
+{
+    const auto table = hold_table(hold.port, kind);
+    const auto in = cat("add rule", table, "requests ");
+    const auto out = cat("add rule", table, "answers ");
+    auto rules = table_creation(table, kind);
     rules += cat("add set", table, "held { type inet_service; flags timeout; }\n");
     rules += cat("add set", table, "senders { type inet_service; flags dynamic; size 65536; }\n");
-    rules += cat("add chain", table, "requests { type filter hook input priority 0; }\n");
-    rules += cat("add chain", table, "answers { type filter hook output priority 0; }\n");
+    rules += server_chains(table, kind);
     rules += cat("flush table", table, "\nflush set", table, "held\n");
     for (const auto held : {hold.port, hold.extra_port}) {
         if (held != 0) {
@@ -88,7 +140,7 @@ std::string hold_rules(const Hold& hold)
     if (!hold.on_exempt.empty()) {
         const auto ports = port_set(hold.on_exempt);
         rules += cat(out, "tcp sport @held tcp dport ", ports, " tcp flags & rst == 0 drop\n");
-        if (!hold.only) {
+        if (!hold.only && !hold.accepts_requests) {
             const auto statement =
                 cat(in, "tcp dport @held tcp sport ", ports, " tcp flags & psh == psh ");
             rules += cat(statement, "add @senders { tcp sport }\n", statement, "drop\n");
@@ -101,6 +153,9 @@ std::string hold_rules(const Hold& hold)
                    ? rules
                    : cat(rules, out, "tcp sport @held tcp dport ", port_set(*hold.only), " drop\n");
     }
+    if (hold.accepts_requests) {
+        return cat(rules, out, "tcp sport @held tcp flags & (rst | syn) == 0 drop\n");
+    }
     // Resets pass, and the bare acknowledgements that ask for one.
     rules += cat(in, "tcp flags == ack meta length <= 72 accept\n");
     rules += cat(in, "tcp dport @held tcp flags & psh == psh add @senders { tcp sport }\n");
@@ -108,9 +163,9 @@ std::string hold_rules(const Hold& hold)
     return cat(rules, out, "tcp sport @held tcp flags & rst == 0 drop\n");
 }
 
-std::string release_rules(unsigned port)
+std::string release_rules(unsigned port, TableKind kind)
 {
-    return table_removal(hold_table(port));
+    return table_removal(hold_table(port, kind), kind);
 }
 
 std::string list_senders_command(unsigned port)
@@ -138,37 +193,19 @@ ClientPorts senders_in(std::string_view listing)
 std::string
 lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation)
 {
-    const auto table = lease_table("inet", server.port);
-    const auto in = cat("add rule", table, "requests ");
-    const auto out = cat("add rule", table, "answers ");
-    auto rules = leased_set(table, "nf_proto", {"ipv4", "ipv6"}, left);
-    rules += cat("add chain", table, "requests { type filter hook input priority 0; }\n");
-    rules += cat("add chain", table, "answers { type filter hook output priority 0; }\n");
-    rules += isolation_rules(table, isolation);
-    rules += cat(in, "meta nfproto @leased accept\n", out, "meta nfproto @leased accept\n");
-    rules += cat(in, "tcp dport ", server.port, " drop\n");
-    rules += address_rules(in, "daddr", server.addresses, "drop");
-    rules += cat(out, "tcp flags & rst == rst accept\n");
-    rules +=
-        cat(out, "tcp sport ", server.port, " drop\n", out, "tcp dport ", server.port, " drop\n");
-    rules += server.user == 0 ? "" : cat(out, "meta skuid ", server.user, " drop\n");
-    rules += address_rules(out, "saddr", server.addresses, "drop");
-
-    const auto arp = lease_table("arp", server.port);
-    rules += leased_set(arp, "ether_type", {"ip"}, left);
-    rules += cat("add chain", arp, "answers { type filter hook output priority 0; }\n");
-    rules += cat("add rule", arp, "answers arp ptype @leased accept\n");
-    for (const auto& address : server.addresses) {
-        if (address.family == Family::ipv4) {
-            rules += cat("add rule", arp, "answers arp saddr ip ", to_text(address), " drop\n");
-        }
-    }
-    return rules;
+    const auto table = lease_table("inet", server.port, TableKind::lasting);
+    return expiry_rules(server, left, TableKind::lasting, isolation_rules(table, isolation));
 }
 
-std::string end_of_lease_rules(unsigned port)
+std::string owned_lease_rules(const LeasedServer& server, std::chrono::milliseconds left)
 {
-    return table_removal(lease_table("inet", port)) + table_removal(lease_table("arp", port));
+    return expiry_rules(server, left, TableKind::owned, {});
+}
+
+std::string end_of_lease_rules(unsigned port, TableKind kind)
+{
+    return table_removal(lease_table("inet", port, kind), kind) +
+           table_removal(lease_table("arp", port, kind), kind);
 }
 
 std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced)

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The commands of nftables that hold back the packets between a server and its clients. Unlike a
-// gate's table, these have no owner, and outlive their process. A hold ends by a time-out, and the
-// hold of a lease begins by one. Pure.
+// The commands of nftables that hold back the packets between a server and its clients. A hold ends
+// by a time-out, and the hold of a lease begins by one. Pure.
 #pragma once
 
 #include "lib/base/ip_address.h"
@@ -16,6 +15,12 @@
 
 namespace mmm::net {
 
+/// Each table exists twice while it matters, because the two kinds survive different events.
+enum class TableKind {
+    lasting, ///< survives the process that made it
+    owned    ///< survives `nft flush ruleset`; needs Linux 5.12
+};
+
 struct Hold {
     unsigned port = 0;
     unsigned extra_port = 0; ///< 0 for none
@@ -25,14 +30,17 @@ struct Hold {
     std::optional<ClientPorts> only = std::nullopt;
     /// The connections of applications on the exempt hosts, which are held all the same.
     ClientPorts on_exempt = {};
+    /// If true, clients can connect and send, and only get no answer. Nothing they have sent then
+    /// has to wait for a retransmission when the hold ends.
+    bool accepts_requests = false;
 };
 
 /// Begins or renews a hold in both directions: no KILL gets in, and no OK gets out. A renewal keeps
 /// the senders, which are the connections whose statements were dropped.
-std::string hold_rules(const Hold& hold);
+std::string hold_rules(const Hold& hold, TableKind kind = TableKind::lasting);
 
 /// Ends the hold of that port, and also works if there is none.
-std::string release_rules(unsigned port);
+std::string release_rules(unsigned port, TableKind kind = TableKind::lasting);
 
 /// Prints what senders_in() reads.
 std::string list_senders_command(unsigned port);
@@ -60,7 +68,10 @@ struct Isolation {
 std::string
 lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation);
 
-std::string end_of_lease_rules(unsigned port);
+/// The owned copy of lease_rules(), without the isolation.
+std::string owned_lease_rules(const LeasedServer& server, std::chrono::milliseconds left);
+
+std::string end_of_lease_rules(unsigned port, TableKind kind = TableKind::lasting);
 
 /// Nothing passes between the server and those of the `fenced` hosts. Removes the table if there
 /// are none.

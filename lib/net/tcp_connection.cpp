@@ -31,6 +31,9 @@ constexpr unsigned repeated_in_vain = 3;
 /// So many bytes leave without waiting for an acknowledgement (RFC 6928).
 constexpr std::uint32_t first_window = 14600;
 
+/// The offset of tcpi_snd_wnd (Linux 5.4), which the C library's tcp_info lacks.
+constexpr std::size_t send_window_offset = 228;
+
 template<std::size_t Words>
 IpAddress address_of(Family family, const std::uint32_t (&words)[Words]) // NOLINT(*-avoid-c-arrays)
 {
@@ -85,6 +88,21 @@ Message request_of(Family family, std::uint32_t states)
     return make_request(SOCK_DIAG_BY_FAMILY, NLM_F_DUMP, header);
 }
 
+inet_diag_req_v2 header_for(const TcpConnection& connection)
+{
+    inet_diag_req_v2 header{};
+    header.sdiag_family = system_family(connection.local.address.family);
+    header.sdiag_protocol = IPPROTO_TCP;
+    header.idiag_states = open_states;
+    header.id.idiag_sport = htons(connection.local.port);
+    header.id.idiag_dport = htons(connection.remote.port);
+    put_address(connection.local.address, header.id.idiag_src);
+    put_address(connection.remote.address, header.id.idiag_dst);
+    header.id.idiag_cookie[0] = connection.cookie[0];
+    header.id.idiag_cookie[1] = connection.cookie[1];
+    return header;
+}
+
 } // namespace
 
 std::string to_text(const TcpEndpoint& endpoint)
@@ -120,10 +138,15 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
     if (header.idiag_timer == retransmission_timer) {
         connection.retransmissions = header.idiag_retrans;
     }
-    const auto time_at = [&info](std::size_t offset) {
-        std::uint32_t milliseconds = 0;
-        std::memcpy(&milliseconds, &info[offset], sizeof(milliseconds));
-        return std::chrono::milliseconds(milliseconds);
+    const auto number_at = [&info](std::size_t offset) {
+        std::uint32_t number = 0;
+        if (offset + sizeof(number) <= info.size()) {
+            std::memcpy(&number, &info[offset], sizeof(number));
+        }
+        return number;
+    };
+    const auto time_at = [&](std::size_t offset) {
+        return std::chrono::milliseconds(number_at(offset));
     };
     connection.since_answer = time_at(offsetof(tcp_info, tcpi_last_ack_recv));
     const auto since_received = time_at(offsetof(tcp_info, tcpi_last_data_recv));
@@ -132,6 +155,15 @@ std::optional<TcpConnection> parse_tcp_connection(nlmsghdr* message)
     connection.awaits_answer = header.idiag_wqueue > first_window || header.idiag_rqueue > 0 ||
                                since_received < since_sent;
     connection.is_busy = connection.awaits_answer || header.idiag_wqueue > 0;
+    // Data that this host's own firewall drops stays queued, and does not count as in flight.
+    const bool has_room =
+        number_at(send_window_offset) >=
+        std::min(header.idiag_wqueue, number_at(offsetof(tcp_info, tcpi_snd_mss)));
+    connection.awaits_acknowledgement =
+        header.idiag_wqueue > 0 && (number_at(offsetof(tcp_info, tcpi_unacked)) > 0 || has_room);
+    connection.since_sent = since_sent;
+    connection.round_trip = std::chrono::duration_cast<std::chrono::milliseconds>(
+        std::chrono::microseconds(number_at(offsetof(tcp_info, tcpi_rtt))));
     return connection;
 }
 
@@ -151,19 +183,16 @@ Message tcp_attempts_request(Family family)
     return request_of(family, attempt);
 }
 
+Message tcp_connection_request(const TcpConnection& connection)
+{
+    auto header = header_for(connection);
+    header.idiag_ext = details;
+    return make_request(SOCK_DIAG_BY_FAMILY, NLM_F_ACK, header);
+}
+
 Message end_tcp_connection_request(const TcpConnection& connection)
 {
-    inet_diag_req_v2 header{};
-    header.sdiag_family = system_family(connection.local.address.family);
-    header.sdiag_protocol = IPPROTO_TCP;
-    header.idiag_states = open_states;
-    header.id.idiag_sport = htons(connection.local.port);
-    header.id.idiag_dport = htons(connection.remote.port);
-    put_address(connection.local.address, header.id.idiag_src);
-    put_address(connection.remote.address, header.id.idiag_dst);
-    header.id.idiag_cookie[0] = connection.cookie[0];
-    header.id.idiag_cookie[1] = connection.cookie[1];
-    return make_request(SOCK_DESTROY, NLM_F_ACK, header);
+    return make_request(SOCK_DESTROY, NLM_F_ACK, header_for(connection));
 }
 
 TcpEndpoint as_on_the_wire(const TcpEndpoint& endpoint)

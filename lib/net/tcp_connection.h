@@ -40,6 +40,12 @@ struct TcpConnection {
     bool awaits_answer = false;
     /// The time since either side last sent data.
     std::chrono::milliseconds quiet{};
+    /// True if data is queued that the peer has not acknowledged, although it has room for it.
+    bool awaits_acknowledgement = false;
+    /// The time since this side last sent data, or tried to.
+    std::chrono::milliseconds since_sent{};
+    /// The smoothed round-trip time.
+    std::chrono::milliseconds round_trip{};
 
     bool operator==(const TcpConnection&) const = default;
 };
@@ -55,6 +61,8 @@ Message tcp_clients_request(std::uint16_t port);
 
 /// Requests this side's connection attempts that have not been answered.
 Message tcp_attempts_request(Family family);
+/// Requests the present state of one connection.
+Message tcp_connection_request(const TcpConnection& connection);
 /// Requests that a connection be killed, as `ss --kill` does.
 Message end_tcp_connection_request(const TcpConnection& connection);
 

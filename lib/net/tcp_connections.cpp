@@ -66,6 +66,19 @@ Result<std::vector<TcpConnection>> TcpConnections::attempts_to(const TcpEndpoint
     return std::move(attempts);
 }
 
+Result<std::optional<TcpConnection>> TcpConnections::find(const TcpConnection& connection)
+{
+    std::optional<TcpConnection> found;
+    const auto failure =
+        socket_.transact(tcp_connection_request(connection), [&](nlmsghdr* message) {
+            found = parse_tcp_connection(message);
+        });
+    if (failure && failure->error_number != ENOENT && failure->error_number != ESTALE) {
+        return failure->during(cat("read the connection from ", to_text(connection.remote)));
+    }
+    return found;
+}
+
 Result<> TcpConnections::end(const TcpConnection& connection)
 {
     const auto failure = socket_.transact(end_tcp_connection_request(connection));

@@ -7,6 +7,7 @@
 #include "lib/net/tcp_connection.h"
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace mmm::net {
@@ -27,6 +28,10 @@ public:
 
     /// Returns this host's unanswered connection attempts to the address and port.
     Result<std::vector<TcpConnection>> attempts_to(const TcpEndpoint& remote);
+
+    /// Returns the connection's present state; empty if the connection has ended. This takes
+    /// microseconds, where a listing takes a millisecond.
+    Result<std::optional<TcpConnection>> find(const TcpConnection& connection);
 
     /// Kills the connection. The local side sees an error at once, the peer with its next packet.
     /// Also succeeds if the connection has already ended.

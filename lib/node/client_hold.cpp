@@ -45,12 +45,35 @@ Result<> remove_floating_addresses(Deadline deadline)
     return {};
 }
 
+net::LeasedServer leased_server(const Settings& settings)
+{
+    // Once, because a directory service may be out of reach when it matters.
+    static const auto user_id = [&] {
+        const auto* account = ::getpwnam(settings.user.c_str());
+        return account == nullptr ? 0 : account->pw_uid;
+    }();
+    net::LeasedServer server{settings.port, user_id};
+    for (const auto& held : net::held_addresses()) {
+        server.addresses.push_back(held.address);
+    }
+    return server;
+}
+
 } // namespace
 
-Result<> hold_clients(net::Hold hold, Deadline deadline)
+Result<> prepare_hold(unsigned port, Deadline deadline)
+{
+    RETURN_IF_ERROR(check_client_hold(port, deadline));
+    return net::run_filter_commands("\n");
+}
+
+Result<> hold_clients(net::Hold hold)
 {
     hold.lifetime = hold_lifetime;
-    return change_hold(net::hold_rules(hold), deadline);
+    RETURN_IF_ERROR(net::run_filter_commands(net::hold_rules(hold)));
+    // An old kernel refuses the copy. The hold is in force all the same.
+    static_cast<void>(net::run_filter_commands(net::hold_rules(hold, net::TableKind::owned)));
+    return {};
 }
 
 void reset_held_senders(unsigned port, Deadline deadline)
@@ -80,9 +103,10 @@ void wake_held_clients(unsigned port)
                 : present.error());
 }
 
-Result<> release_clients(unsigned port, Deadline deadline)
+Result<> release_clients(unsigned port)
 {
-    return change_hold(net::release_rules(port), deadline);
+    static_cast<void>(net::run_filter_commands(net::release_rules(port, net::TableKind::owned)));
+    return net::run_filter_commands(net::release_rules(port));
 }
 
 Result<> check_client_hold(unsigned port, Deadline deadline)
@@ -94,18 +118,10 @@ Result<> check_client_hold(unsigned port, Deadline deadline)
 
 Result<> enforce_lease(const Settings& settings, const model::HostLease& lease)
 {
-    // Once, because a directory service may be out of reach when it matters.
-    static const auto user_id = [&] {
-        const auto* account = ::getpwnam(settings.user.c_str());
-        return account == nullptr ? 0 : account->pw_uid;
-    }();
-    net::LeasedServer server{settings.port, user_id};
+    const auto server = leased_server(settings);
     // The last renewal that the others have heard may be an interval older than the silence.
     const net::Isolation isolation{
         std::chrono::milliseconds(lease.length_ms) - model::renewal_interval, !lease.ended.empty()};
-    for (const auto& held : net::held_addresses()) {
-        server.addresses.push_back(held.address);
-    }
     // The time-out counts from the moment at which the kernel takes it, which a stall makes later.
     constexpr std::int64_t longest_call_ms = 100;
     for (int tries = 2;; --tries) {
@@ -116,6 +132,13 @@ Result<> enforce_lease(const Settings& settings, const model::HostLease& lease)
             return {};
         }
     }
+}
+
+Result<> protect_lease(const Settings& settings, const std::optional<model::HostLease>& lease)
+{
+    return net::run_filter_commands(
+        lease ? net::owned_lease_rules(leased_server(settings), lease->left(uptime_ms()))
+              : net::end_of_lease_rules(settings.port, net::TableKind::owned));
 }
 
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts)

@@ -21,8 +21,13 @@ namespace mmm::mysql {
 /// The kernel ends a hold after this time, so a killed process cannot lock the clients out.
 constexpr std::chrono::seconds hold_lifetime{10};
 
-/// Begins or renews the hold, for hold_lifetime. Errors: missing_software, tool_failed, timeout.
-Result<> hold_clients(net::Hold hold, Deadline deadline);
+/// Checks that this kernel can hold clients, and loads nftables into this process, so that a hold
+/// begins within milliseconds. Errors: missing_software, tool_failed, timeout.
+Result<> prepare_hold(unsigned port, Deadline deadline);
+
+/// Begins or renews the hold, for hold_lifetime. This and release_clients() need a successful
+/// prepare_hold(), and must not run in two threads at once.
+Result<> hold_clients(net::Hold hold);
 
 /// TCP doubles its pause with each lost packet, so after a long hold a connection would stay silent
 /// for as long again. This resets those that have sent a statement in vain; call it during the
@@ -33,7 +38,7 @@ void reset_held_senders(unsigned port, Deadline deadline);
 void wake_held_clients(unsigned port);
 
 /// It is no error if there is no hold.
-Result<> release_clients(unsigned port, Deadline deadline);
+Result<> release_clients(unsigned port);
 
 /// Lets the kernel try the rules, and changes nothing.
 Result<> check_client_hold(unsigned port, Deadline deadline);
@@ -41,6 +46,10 @@ Result<> check_client_hold(unsigned port, Deadline deadline);
 /// Gives the kernel its part of the lease. Only for a background
 /// process, as is the next (net::run_filter_commands()).
 Result<> enforce_lease(const Settings& settings, const model::HostLease& lease);
+
+/// Keeps a copy of the lease's rules that a firewall reload cannot flush, for as long as this
+/// process lives. An empty `lease` removes the copy.
+Result<> protect_lease(const Settings& settings, const std::optional<model::HostLease>& lease);
 
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
 

@@ -10,6 +10,7 @@
 #include "lib/db/commit_counters.h"
 #include "lib/db/sessions.h"
 #include "lib/model/host/client_troubles.h"
+#include "lib/model/server/server_version.h"
 #include "lib/model/writer/killed_commits.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/client_hold.h"
@@ -19,6 +20,7 @@
 #include "lib/node/socket_clients.h"
 #include "ocf-agent/mond/cluster_contact.h"
 #include "ocf-agent/mond/daemon_call.h"
+#include "ocf-agent/mond/replica_watch.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -26,7 +28,9 @@
 #include "ocf-agent/mysql/writer/going_alone.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <utility>
@@ -37,7 +41,8 @@ namespace {
 
 using model::Unreplicated;
 
-// Clients are held back after two looks and one wait for Corosync.
+// Where TCP shows no silence, as without any replica, clients are held back after two looks and one
+// wait for Corosync.
 constexpr std::chrono::milliseconds commit_look_interval{100};
 /// A shorter hold is not reported.
 constexpr std::chrono::milliseconds long_hold{2800};
@@ -59,34 +64,36 @@ public:
         , settings_(settings)
         , commits_(mysql::read_agent_state(settings.resource).alone.settled_commits)
         , contact_(cat("mmm-commits-", call.environment.node, "-", settings.resource))
+        , replicas_(call, settings, contact_, [this](const auto& hosts) { hold_at_once(hosts); })
     {
     }
 
     void run()
     {
-        report_hold({}); // a guard that was killed may have left one
+        end_earlier_hold();
+        while (is_writer() && !model::commits_need_replica(settings_.durability)) {
+            pause_for(std::chrono::minutes(1)); // or the daemon would start this again and again
+        }
         while (is_writer() && look_at_server()) {
             const auto next_look = Deadline::after(commit_look_interval);
             // By counters that are younger than the finding: the commit may have gone through.
             is_cut_off_ = is_cut_off_ && commits_.is_at_risk();
-            is_cut_off_ ? hold() : release();
+            is_cut_off_ || replicas_.is_silent() ? hold() : release();
+            replicas_.reconsider(is_mariadb_);
             compare_with_replicas();
             is_cut_off_ = commits_.is_at_risk() && !can_record();
-            pause_for(next_look.remaining());
+            replicas_.wait(next_look);
         }
-        if (renew_hold_at_) {
+        replicas_.stop();
+        if (renew_hold_at_ || has_held_at_once_) {
             // The kernel may still have answers to send.
             mysql::end_all_connections(settings_.port);
-            if (const auto port = extra_port_.value_or(0); port != 0) {
-                mysql::end_all_connections(port);
+            if (extra_port_ != 0) {
+                mysql::end_all_connections(extra_port_);
             }
             release();
         }
         take_last_look();
-        // Else the daemon would start this again and again.
-        while (is_writer() && is_needless_) {
-            pause_for(std::chrono::minutes(1));
-        }
     }
 
 private:
@@ -102,6 +109,8 @@ private:
             if (auto connection =
                     mysql::log_in(settings_, {}, Deadline::after(guard_step_budget))) {
                 server_.emplace(*std::move(connection));
+                is_mariadb_ = model::is_mariadb(server_->server_version());
+                extra_port_ = db::read_extra_port(*server_).value_or(extra_port_.load());
             } else if (mysql::keeps_agent_out(connection.error().code)) {
                 log_in_at_ = Deadline::after(pause_after_failed_login);
             }
@@ -115,14 +124,9 @@ private:
         if (!counters) {
             running_.reset();
             server_.reset();
-            is_needless_ = counters.error().code == Errc::unsupported;
-            return !is_needless_;
+            return true;
         }
-        if (!extra_port_) {
-            if (const auto port = db::read_extra_port(*server_)) {
-                extra_port_ = *port;
-            }
-        }
+        replicas_.update(*server_, counters->replicas);
         const auto settled = commits_.settled();
         if (mysql::is_still_available(settings_.resource)) {
             commits_ = model::KilledCommits(counters->unacknowledged); // the term promises nothing
@@ -218,19 +222,6 @@ private:
         return is_final.has_value();
     }
 
-    /// Their replicas must get through. From memory: no name service may answer now.
-    [[nodiscard]] std::vector<net::IpAddress> addresses_of_hosts() const
-    {
-        std::vector<net::IpAddress> addresses;
-        const auto& watch = mysql::read_agent_state(settings_.resource).writer_watch;
-        for (const auto& host : split(watch.known_hosts)) {
-            if (const auto address = net::parse_ip_address(host)) {
-                addresses.push_back(*address);
-            }
-        }
-        return addresses;
-    }
-
     /// Only the server knows which connections of the cluster's hosts are those of applications.
     net::ClientPorts look_for_clients_on_hosts(const std::optional<net::ClientPorts>& only)
     {
@@ -253,7 +244,8 @@ private:
                 clients_on_hosts_.insert(session.port);
             }
         }
-        if (!std::ranges::includes(disconnected_, on_socket)) {
+        // A silence alone may end within milliseconds, and a disconnection cannot be undone.
+        if (is_cut_off_ && !std::ranges::includes(disconnected_, on_socket)) {
             disconnect_socket_clients();
             disconnected_.merge(on_socket);
         }
@@ -280,47 +272,91 @@ private:
         }
     }
 
+    /// A guard that was killed, as at a change of the parameters, may have left its hold. If this
+    /// host is cut off, that hold has to stay until this guard has made its own.
+    void end_earlier_hold()
+    {
+        const bool was_long =
+            !mysql::read_agent_state(settings_.resource).doubts_of("hold").empty();
+        report_hold({});
+        can_hold_ = mysql::prepare_hold(settings_.port, Deadline::after(guard_step_budget));
+        if (can_hold_ && contact_.is_there()) {
+            if (was_long) {
+                mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
+            }
+            log::failure(mysql::release_clients(settings_.port));
+            mysql::wake_held_clients(settings_.port);
+        }
+    }
+
+    /// MySQL confirms no commit that a client cancels, so it need not refuse their requests.
+    [[nodiscard]] net::Hold hold_of_all(std::vector<net::IpAddress> exempt) const
+    {
+        return {
+            .port = settings_.port,
+            .extra_port = extra_port_,
+            .exempt = std::move(exempt),
+            .accepts_requests = !is_mariadb_};
+    }
+
+    /// Runs in the thread that watches the replicas. hold() follows, and reports any error.
+    void hold_at_once(const std::vector<net::IpAddress>& replicas)
+    {
+        const std::scoped_lock lock(filter_mutex_);
+        if (can_hold_ && mysql::hold_clients(hold_of_all(replicas))) {
+            has_held_at_once_ = true;
+        }
+    }
+
+    Result<> apply(const net::Hold& hold)
+    {
+        const std::scoped_lock lock(filter_mutex_);
+        if (!can_hold_) {
+            can_hold_ = mysql::prepare_hold(settings_.port, Deadline::after(guard_step_budget));
+        }
+        has_held_at_once_ = false;
+        return can_hold_ ? mysql::hold_clients(hold) : can_hold_;
+    }
+
     /// The only half with quorum need not stop its readers. It keeps back the answers of the
     /// statements that wait, and everything again once a commit was killed.
     void hold()
     {
-        const auto only = commits_.unreplicated() == Unreplicated::no ? running_ : std::nullopt;
-        const auto on_hosts = look_for_clients_on_hosts(only);
-        if (renew_hold_at_ && !renew_hold_at_->passed() && only == held_only_ &&
-            on_hosts == held_on_hosts_) {
+        const bool serves_reads =
+            commits_.unreplicated() == Unreplicated::no && !replicas_.is_silent();
+        auto wanted = hold_of_all(addresses_of_hosts(settings_));
+        wanted.only = serves_reads ? running_ : std::nullopt;
+        wanted.on_exempt = look_for_clients_on_hosts(wanted.only);
+        if (renew_hold_at_ && !renew_hold_at_->passed() && !has_held_at_once_ &&
+            wanted.only == held_only_ && wanted.on_exempt == held_on_hosts_) {
             return;
         }
         if (!renew_hold_at_) {
             is_long_from_ = Deadline::after(long_hold);
             resets_from_ = Deadline::after(hold_that_resets);
         }
-        const bool reopens = only && !held_only_ && is_long_from_.passed();
+        const bool reopens = wanted.only && !held_only_ && is_long_from_.passed();
         if (reopens && resets_from_.passed()) {
             mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
         }
-        const auto held = mysql::hold_clients(
-            {.port = settings_.port,
-             .extra_port = extra_port_.value_or(0),
-             .exempt = addresses_of_hosts(),
-             .only = only,
-             .on_exempt = on_hosts},
-            Deadline::after(guard_step_budget));
-        held_only_ = only;
-        held_on_hosts_ = on_hosts;
+        const auto held = apply(wanted);
+        held_only_ = wanted.only;
+        held_on_hosts_ = wanted.on_exempt;
         if (reopens) {
             mysql::wake_held_clients(settings_.port);
         }
         if (held && is_long_from_.passed()) {
-            report_hold({model::doubt_of_hold(only.has_value())});
+            report_hold({model::doubt_of_hold(wanted.only.has_value())});
         }
         if (!held) {
             log::error(
-                cat("could not hold back the clients, so commits that they cancel can be lost: ",
+                cat("could not hold back the clients, so commits that no replica has can be "
+                    "confirmed: ",
                     held.error().message));
         } else if (!renew_hold_at_) {
             log::warning(
-                "commits wait for a replica, and the cluster does not answer: holding back the "
-                "clients, because MariaDB would confirm a commit that they cancel");
+                "no replica receives the binary log: holding back the clients, so that no commit "
+                "is confirmed without one");
         }
         renew_hold_at_ = Deadline::after(hold_renewal);
     }
@@ -330,24 +366,30 @@ private:
         may_serve_reads_ = false;
         clients_on_hosts_.clear();
         disconnected_.clear();
-        if (std::exchange(renew_hold_at_, std::nullopt)) {
-            if (resets_from_.passed()) {
-                mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
-            }
-            const auto released =
-                mysql::release_clients(settings_.port, Deadline::after(guard_step_budget));
-            report_hold({});
-            if (released) {
-                mysql::wake_held_clients(settings_.port);
-                log::notice("the clients are no longer held back");
-            } else {
-                log::warning(
-                    cat("the clients may be held back for up to ",
-                        mysql::hold_lifetime.count(),
-                        " s more: ",
-                        released.error().message));
-            }
+        if (!renew_hold_at_ && !has_held_at_once_) {
+            return;
         }
+        if (renew_hold_at_ && resets_from_.passed()) {
+            mysql::reset_held_senders(settings_.port, Deadline::after(guard_step_budget));
+        }
+        const std::scoped_lock lock(filter_mutex_);
+        if (replicas_.is_silent()) {
+            return; // the other thread has just begun a new hold
+        }
+        renew_hold_at_.reset();
+        has_held_at_once_ = false;
+        const auto released = can_hold_ ? mysql::release_clients(settings_.port) : Result<>();
+        if (released) {
+            mysql::wake_held_clients(settings_.port);
+            log::notice("the clients are no longer held back");
+        } else {
+            log::warning(
+                cat("the clients may be held back for up to ",
+                    mysql::hold_lifetime.count(),
+                    " s more: ",
+                    released.error().message));
+        }
+        report_hold({});
     }
 
     /// The next monitor publishes it: this process must not wait for the cluster.
@@ -373,9 +415,14 @@ private:
     net::ClientPorts held_on_hosts_;
     std::set<std::uint64_t> disconnected_; ///< sessions on the Unix socket
     bool may_serve_reads_ = false;
-    std::optional<unsigned> extra_port_; ///< only a restart of the server changes it
     bool is_cut_off_ = false;
-    bool is_needless_ = false; ///< MySQL goes on waiting in spite of a kill
+    // Shared with the thread of replicas_:
+    std::atomic<unsigned> extra_port_ = 0;
+    std::atomic<bool> is_mariadb_ = true;
+    std::atomic<bool> has_held_at_once_ = false;
+    std::mutex filter_mutex_;
+    Result<> can_hold_;
+    ReplicaWatch replicas_; ///< last, so that its thread ends first
 };
 
 } // namespace

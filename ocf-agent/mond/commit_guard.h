@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// durability=lossless on MariaDB, which confirms a waiting commit when its session is killed
-// (lib/model/writer/killed_commits.h). A writer that reaches its cluster records such a commit in
-// its term. One that does not holds its clients back, before they cancel.
+// With durability=lossless a server can still confirm a commit that no host of the cluster has:
+// MariaDB does when the waiting session is killed (lib/model/writer/killed_commits.h), and any
+// server does when an external replica acknowledges. So the writer blocks its clients as soon as no
+// replica receives its binary log, and records in its term what has got through before that.
 #pragma once
 
 #include "lib/node/settings.h"

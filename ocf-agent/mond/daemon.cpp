@@ -264,9 +264,7 @@ void Daemon::watch_executor()
         if (settings_.continues_in_pair) {
             alone_.start("mmm-alone", mysql::watch_acknowledgements);
         }
-        if (model::commits_need_replica(settings_.durability)) {
-            commit_guard_.start("mmm-commits", guard_commits);
-        }
+        commit_guard_.start("mmm-commits", guard_commits);
         clients_.start();
         broker_.start();
         client_view_.start();

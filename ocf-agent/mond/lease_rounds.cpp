@@ -11,6 +11,7 @@
 #include "lib/cluster/process_group.h"
 #include "lib/node/client_hold.h"
 #include "ocf-agent/mond/fenced_hosts.h"
+#include "ocf-agent/mond/fenced_server.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/server/server_process.h"
@@ -41,6 +42,7 @@ public:
         , settings_(settings)
         , lease_(mysql::read_host_lease(settings.resource))
         , fenced_(call, settings)
+        , stopper_(call, settings)
     {
         enforce(); // before the first renewal, which tells the others whether there is a lease
     }
@@ -190,11 +192,26 @@ private:
         const auto noted = mysql::note_host_lease(settings_.resource, lease_);
         const auto enforced = noted ? mysql::enforce_lease(settings_, lease_) : noted;
         is_enforced_ = enforced.has_value();
+        protect(lease_.is_overdue(uptime_ms()));
         report(enforced);
-        if (lease_.ended.empty() || mysql::find_server(settings_)) {
+        const auto server = lease_.ended.empty() ? std::nullopt : mysql::find_server(settings_);
+        if (server) {
+            stopper_.stop(*server);
+        }
+        if (lease_.ended.empty() || server) {
             unstopped_at_ = Deadline::after(time_for_a_stop);
         } else if (unstopped_at_.passed()) {
             give_up(true);
+        }
+    }
+
+    /// Only while needed: a site that saves its ruleset with this table could not load it again.
+    void protect(bool is_needed)
+    {
+        if (is_enforced_ && is_needed) {
+            is_protected_ = mysql::protect_lease(settings_, lease_) || is_protected_;
+        } else if (is_protected_) {
+            is_protected_ = !mysql::protect_lease(settings_, std::nullopt);
         }
     }
 
@@ -215,8 +232,8 @@ private:
         if (!lease_.ended.empty() && !std::exchange(has_told_end_, true)) {
             log::error(
                 cat(lease_.ended,
-                    ": the host may have been fenced, so it keeps away from clients and from the "
-                    "cluster until its server has stopped"));
+                    ": the host may have been fenced, so it stops its server, and stays out of the "
+                    "cluster until that is done"));
         }
         const bool has_run_out = lease_.left(uptime_ms()).count() == 0;
         if (std::exchange(had_run_out_, has_run_out) == has_run_out || !lease_.ended.empty()) {
@@ -235,6 +252,7 @@ private:
         const auto removed = mysql::remove_lease_rules(
             settings_.port, has_ended, Deadline::after(std::chrono::seconds(2)));
         if (removed || !is_enforced_) {
+            protect(false);
             lease_ = {.ring = lease_.ring};
             is_enforced_ = had_run_out_ = has_told_end_ = false;
             log::failure(mysql::note_host_lease(settings_.resource, lease_));
@@ -246,6 +264,7 @@ private:
     model::HostLease lease_;
     model::HeardLeases heard_;
     FencedHostKeeper fenced_;
+    FencedServerStopper stopper_;
     std::optional<cluster::Membership> membership_;
     std::optional<cluster::ProcessGroup> group_;
     std::vector<std::uint32_t> members_;
@@ -255,6 +274,7 @@ private:
     Deadline enforce_at_ = Deadline::after({});
     Deadline unstopped_at_ = Deadline::after(time_for_a_stop);
     bool is_enforced_ = false;
+    bool is_protected_ = false;
     std::optional<std::string> trouble_;
     bool had_run_out_ = false;
     bool has_told_end_ = false;

@@ -156,6 +156,12 @@ Outcome close_or_end(const ocf::Call& call, const Settings& settings)
         record_shutdown(call, settings, false);
         return Outcome::success();
     }
+    if (!read_agent_state(settings.resource).role.is_closing &&
+        !lease_end(settings.resource).empty() &&
+        !read_host_lease(settings.resource).ended.empty()) {
+        log::info("mmm_mond has made the server read-only, and is shutting it down");
+        return Outcome::success();
+    }
     if (is_known_to_hang(call.environment.resource, settings, *pid)) {
         return end_instead(call, settings, *pid, Error{Errc::timeout, "the server hangs"});
     }

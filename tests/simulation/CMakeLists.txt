@@ -45,7 +45,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTI
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
 mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp
-    fenced_hosts.cpp lease_rounds.cpp)
+    fenced_hosts.cpp fenced_server.cpp lease_rounds.cpp replica_watch.cpp)
 mmm_simulated(simulated_fencing stonith/lease lease_fence.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)
@@ -67,7 +67,7 @@ add_executable(simulation EXCLUDE_FROM_ALL
     mariadb_replica.cpp mariadb_statements.cpp memory.cpp mond.cpp mond_parts.cpp mysql_database.cpp mysql_log.cpp mysql_replica.cpp
     mysql_statements.cpp network.cpp outline.cpp pacemaker.cpp processes.cpp replica.cpp scheduler.cpp
     stack_switch.cpp start_by_hand.cpp statement_parts.cpp statements.cpp story.cpp told_moves.cpp tools.cpp world.cpp
-    administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp leases.cpp)
+    administrator.cpp forgetting.cpp stored_values.cpp forecast.cpp forecast_view.cpp leases.cpp link_watch.cpp)
 set_target_properties(simulation PROPERTIES UNITY_BUILD_BATCH_SIZE 16)
 # Its functions have the same names as those for MariaDB.
 set_source_files_properties(mysql_statements.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -227,6 +227,13 @@ Result<> enforce_lease(const Settings& /*settings*/, const model::HostLease& lea
     return {};
 }
 
+/// No simulated firewall is reloaded.
+Result<>
+protect_lease(const Settings& /*settings*/, const std::optional<model::HostLease>& /*lease*/)
+{
+    return {};
+}
+
 Result<> keep_fenced_hosts_out(unsigned /*port*/, const model::FencedHosts& hosts)
 {
     auto& addresses = world().here().keeps_out;

@@ -151,17 +151,21 @@ Result<int> disconnect_socket_clients(pid_t /*server*/)
     return 0;
 }
 
+Result<> prepare_hold(unsigned /*port*/, Deadline /*deadline*/)
+{
+    return {};
+}
+
 // NOLINTNEXTLINE(performance-unnecessary-value-param): as the real one is declared
-Result<> hold_clients(net::Hold /*hold*/, Deadline /*deadline*/)
+Result<> hold_clients(net::Hold /*hold*/)
 {
     auto& now = world();
-    now.scheduler.wait(now.delay(5 * simulation::millisecond, 15 * simulation::millisecond));
     now.here().holds_clients_until =
         now.scheduler.now() + hold_lifetime.count() * simulation::second;
     return {};
 }
 
-Result<> release_clients(unsigned /*port*/, Deadline /*deadline*/)
+Result<> release_clients(unsigned /*port*/)
 {
     world().here().holds_clients_until = 0;
     return {};

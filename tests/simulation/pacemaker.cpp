@@ -172,6 +172,23 @@ bool Pacemaker::is_down(const Host& host) const
     return !is_member(host) && !instance_of(host).is_unclean;
 }
 
+std::string Pacemaker::history_of(const Host& host) const
+{
+    const auto role = instance_of(host).role;
+    const auto state =
+        cat(R"(<node_state crmd=")",
+            is_member(host) ? "online" : "offline",
+            is_down(host) ? R"(" join="down" expected="down"/>)" : R"(" expected="member"/>)");
+    if (role == Role::unknown || is_down(host)) {
+        return state;
+    }
+    return cat(
+        state,
+        "\n<lrm_rsc_op operation=\"",
+        role == Role::stopped ? "stop" : (role == Role::started ? "start" : "promote"),
+        R"(" rc-code="0" op-status="0"/>)");
+}
+
 bool Pacemaker::has_stopped_all() const
 {
     return is_idle() && std::ranges::all_of(instances_, [](const Instance& instance) {

@@ -71,6 +71,8 @@ public:
     [[nodiscard]] bool hears_all_members() const;
     /// It is fenced.
     [[nodiscard]] bool is_down(const Host& host) const;
+    /// The node's state and its instance's last action, as cibadmin prints them.
+    [[nodiscard]] std::string history_of(const Host& host) const;
     [[nodiscard]] bool has_stopped_all() const;
     /// Nodes and instances, as crm_mon shows them.
     [[nodiscard]] mmm::model::ClusterStatus status() const;

@@ -234,6 +234,10 @@ ProgramOutput run_tool(const std::vector<std::string>& argv, const Host& here)
         const auto* node = find_node(mmm::split(*options.value("xpath"), "'").at(1));
         return answer(node != nullptr && world().pacemaker.is_down(*node) ? "<node_state/>" : "");
     }
+    if (program.ends_with("/cibadmin") && options.value("xpath").value_or("").contains("_last_0")) {
+        const auto* node = find_node(mmm::split(*options.value("xpath"), "'").at(1));
+        return answer(node == nullptr ? "" : world().pacemaker.history_of(*node));
+    }
     if (program.ends_with("/cibadmin") &&
         options.value("xpath") == "/cib/configuration/nodes/node") {
         return list_configured_nodes();

@@ -126,8 +126,8 @@ Doubt doubt_of_hold(bool serves_reads)
         Trouble::held,
         cat("the writer holds back ",
             serves_reads ? "the answers to waiting commits" : "all its clients, readers too",
-            ", because no replica acknowledges and a lost node is not fenced yet"),
-        "bring that node back, or have it fenced"};
+            ", because no replica receives its binary log"),
+        "restore the network between the writer and its replicas, or fence the lost node"};
 }
 
 } // namespace mmm::model

@@ -26,4 +26,10 @@ constexpr int never = -1000000;    ///< -INFINITY: not even on an operator's pre
 /// scores above never overlap.
 constexpr int most_for_rank = 9;
 
+/// True if the host that reports this score may have a writable server.
+constexpr bool is_of_writer(int score)
+{
+    return score == writer || score == cut_off_writer;
+}
+
 } // namespace mmm::model::score

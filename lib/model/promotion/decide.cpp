@@ -61,6 +61,10 @@ Decision plan_promotion(
                 " is not one of the masters and never becomes the writer; to change that, add it "
                 "to the parameter masters")};
     }
+    // No waiting: Pacemaker cannot probe or demote that host until this promotion has ended.
+    if (!rules.possible_writer.empty()) {
+        return Refusal{rules.possible_writer};
+    }
     if (auto open = open_host(self, peers)) {
         return Refusal{.reason = std::move(*open), .may_pass = true};
     }

@@ -91,6 +91,8 @@ struct PromotionRules {
     /// The address under which replicas know the last writer. With GTID it is set only if the last
     /// writer is the candidate.
     std::string last_writer_address;
+    /// Why a former writer may still be writable (former_writer.h); empty if none can be.
+    std::string possible_writer = {};
     /// Who accepted that transactions may be lost, and when; empty when nobody did.
     std::string loss_accepted;
 };

@@ -140,7 +140,7 @@ struct StalledWrites {
     bool operator==(const StalledWrites&) const = default;
 };
 
-/// MariaDB's counters Rpl_semi_sync_master_*.
+/// The counters Rpl_semi_sync_master_*. Of MySQL only `replicas` is read.
 struct CommitCounters {
     /// wait_sessions. In 11.8 it stays too low after a FLUSH GLOBAL STATUS while a commit waited.
     std::int64_t waiting = 0;
@@ -148,6 +148,7 @@ struct CommitCounters {
     std::uint64_t acknowledged = 0;
     std::uint64_t unacknowledged = 0; ///< no_tx
     std::uint64_t replies = 0;        ///< get_ack: the acknowledgements that replicas have sent
+    std::uint64_t replicas = 0;       ///< clients: the semi-sync replicas that are connected
 };
 
 /// True if clients' commits wait, and no replica is connected that could acknowledge them.

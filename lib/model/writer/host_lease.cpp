@@ -76,11 +76,33 @@ void HostLease::end(std::string_view why)
     }
 }
 
+bool HostLease::is_overdue(std::int64_t now_ms) const
+{
+    return is_held() && left(now_ms) < std::chrono::milliseconds(length_ms) - 3 * renewal_interval;
+}
+
 bool HostLease::is_neglected(std::int64_t now_ms) const
 {
     constexpr auto missed_looks = 8;
     return is_held() && ended.empty() && looked_ms != 0 && now_ms > until_ms &&
            now_ms - looked_ms > missed_looks * renewal_interval.count();
+}
+
+FencedServerStep next_step_for(const FencedServer& server)
+{
+    constexpr std::chrono::seconds time_to_become_read_only{3};
+    // MySQL waits eight seconds for its replicas before it closes their connections.
+    constexpr std::chrono::seconds time_to_disconnect{15};
+    if (server.may_be_writable) {
+        return server.since_end < time_to_become_read_only ? FencedServerStep::wait
+                                                           : FencedServerStep::kill;
+    }
+    if (!server.has_started) {
+        return FencedServerStep::wait;
+    }
+    return server.has_tcp_sockets && server.since_end >= time_to_disconnect
+               ? FencedServerStep::kill
+               : FencedServerStep::shut_down;
 }
 
 void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std::int64_t at_ms)

@@ -56,9 +56,29 @@ struct HostLease {
 
     void end(std::string_view why);
 
+    /// True if renewals have been missed, so that the lease may run out or has done so.
+    [[nodiscard]] bool is_overdue(std::int64_t now_ms) const;
+
     /// True if the lease has run out because the renewing process hangs.
     [[nodiscard]] bool is_neglected(std::int64_t now_ms) const;
 };
+
+/// The server of a host whose lease has ended for good.
+struct FencedServer {
+    /// Counts from the end of the lease, or from when the server began to listen after that.
+    std::chrono::milliseconds since_end{};
+    /// True until the daemon or a demotion has made the writer read-only.
+    bool may_be_writable = false;
+    /// A server that does not listen yet serves nobody, and may ignore SIGTERM.
+    bool has_started = true;
+    bool has_tcp_sockets = true;
+};
+
+enum class FencedServerStep { wait, shut_down, kill };
+
+/// A fenced server must stop serving even without its firewall rules and without Pacemaker. It is
+/// never shut down while writable, because MySQL would then confirm the commits that wait.
+FencedServerStep next_step_for(const FencedServer& server);
 
 /// What a host knows of the other hosts' leases.
 class HeardLeases {

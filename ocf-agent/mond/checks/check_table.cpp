@@ -91,10 +91,7 @@ Result<Checked> check_lease(const mysql::Settings& settings, const ocf::Call& ca
 
 Result<Checked> check_nftables(const mysql::Settings& settings, const ocf::Call& call)
 {
-    const auto local = mysql::log_in(settings, "", call.deadline);
-    RETURN_IF_ERROR(local);
-    const bool is_needed = model::is_mariadb(local->server_version()) &&
-                           model::commits_need_replica(settings.durability);
+    const bool is_needed = model::commits_need_replica(settings.durability);
     const auto held =
         is_needed ? mysql::check_client_hold(settings.port, call.deadline) : Result<>();
     if (held || held.error().code == Errc::timeout) {
@@ -105,8 +102,7 @@ Result<Checked> check_nftables(const mysql::Settings& settings, const ocf::Call&
         model::Fault{
             {},
             cat("if this host is cut off as the writer, it cannot hold back its clients, and "
-                "commits "
-                "that they cancel can be lost (",
+                "confirmed commits can be lost (",
                 held.error().message,
                 ")"),
             "install nftables"});

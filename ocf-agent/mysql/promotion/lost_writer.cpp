@@ -7,6 +7,8 @@
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/host/promotion_score.h"
+#include "lib/model/promotion/former_writer.h"
 #include "lib/model/writer/writer_lease.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
@@ -15,6 +17,7 @@
 #include "ocf-agent/mysql/server/insist.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace mmm::mysql {
@@ -53,9 +56,10 @@ lost_writer(const ocf::Call& call, const Settings& settings, bool by_silence)
     const ClusterMemory memory(call.environment.resource);
     auto record = TermStore(settings).read_last(call.deadline);
     RETURN_IF_ERROR(record);
+    // A member's lease does not expire, so check_former_writers() deals with it.
     if (!*record || model::is_outside((*record)->writer) ||
-        (in_hand(call, (*record)->writer) &&
-         (!by_silence || takes_part_in_cluster(call, (*record)->writer)))) {
+        (in_hand(call, (*record)->writer) && !by_silence) ||
+        takes_part_in_cluster(call, (*record)->writer)) {
         return std::optional<std::string>();
     }
     const auto departure = memory.read_departure((*record)->writer, call.deadline);
@@ -131,7 +135,67 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
     }
 }
 
+/// Reads only as much as the decision needs, because a failover waits for it.
+Result<model::FormerWriter> observe_former_writer(
+    const ocf::Call& call,
+    const Settings& settings,
+    const model::PromotionInputs& inputs,
+    const std::string& host)
+{
+    const auto peer = std::ranges::find(inputs.peers, host, &model::HostFacts::name);
+    const bool was_asked = peer != inputs.peers.end();
+    const cluster::PacemakerTools tools;
+    const auto deadline = call.deadline.within(tool_budget);
+    const auto history = tools.read_node_history(host, settings.resource, deadline);
+    RETURN_IF_ERROR(history);
+    model::FormerWriter writer{*history};
+    if (model::is_known_read_only(writer)) {
+        return writer;
+    }
+    const auto score = tools.read_node_attribute(cat("master-", settings.resource), host, deadline);
+    RETURN_IF_ERROR(score);
+    writer.has_writers_score = model::score::is_of_writer(parse_number<int>(*score).value_or(0));
+    const auto departure = ClusterMemory(settings.resource).read_departure(host, deadline);
+    RETURN_IF_ERROR(departure);
+    writer.has_departed = departure->has_value();
+    if (model::is_known_read_only(writer)) {
+        return writer;
+    }
+    const auto fences = is_fencing(call);
+    RETURN_IF_ERROR(fences);
+    writer.is_fencing_enabled = *fences;
+    writer.is_node = contains(call.environment.lists.all, host);
+    if (was_asked && peer->facts) {
+        writer.is_read_only = peer->facts->read_only;
+    } else if (!was_asked) {
+        writer.is_read_only = is_open(call, settings, host).transform(std::logical_not());
+    }
+    return writer;
+}
+
 } // namespace
+
+Result<std::string> check_former_writers(
+    const ocf::Call& call, const Settings& settings, const model::PromotionInputs& inputs)
+{
+    const auto& lists = call.environment.lists;
+    const model::PromotionView view{inputs.self, inputs.peers, inputs.rules};
+    for (const auto& host : model::possible_last_writers(inputs.self.name, inputs.rules)) {
+        const auto* answer = view.answer_of(host);
+        // Pacemaker begins a promotion only after the demotions, stops and fencings of its
+        // transition have succeeded.
+        if (!call.environment.promotable || (answer != nullptr && answer->facts->read_only) ||
+            contains(lists.demote, host) || contains(lists.stop, host)) {
+            continue;
+        }
+        const auto writer = observe_former_writer(call, settings, inputs, host);
+        RETURN_IF_ERROR(writer);
+        if (!model::is_known_read_only(*writer)) {
+            return model::describe_possible_writer(host, *writer);
+        }
+    }
+    return std::string();
+}
 
 Result<std::optional<std::string>>
 outlast_lost_writer(const ocf::Call& call, const Settings& settings)

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Handles a writer that the cluster has lost and has not fenced: it may still be writable.
+// Makes sure that a former writer is not writable, if Pacemaker has lost or forgotten it.
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/promotion/decide.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -18,5 +19,10 @@ namespace mmm::mysql {
 /// Errors: timeout; refused if it stays writable.
 Result<std::optional<std::string>>
 outlast_lost_writer(const ocf::Call& call, const Settings& settings);
+
+/// Returns why a former writer may still be writable; empty if there is evidence that none is.
+/// Errors: those of Pacemaker's tools.
+Result<std::string> check_former_writers(
+    const ocf::Call& call, const Settings& settings, const model::PromotionInputs& inputs);
 
 } // namespace mmm::mysql

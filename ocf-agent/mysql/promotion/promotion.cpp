@@ -113,6 +113,9 @@ Result<model::PromotionInputs> gather_inputs(
         RETURN_IF_ERROR(complete_inputs(call, settings, server, *inputs));
         inputs->rules.local_writes =
             find_local_writes(call, settings, server, *inputs, *inputs->self.facts);
+        const auto possible_writer = check_former_writers(call, settings, *inputs);
+        inputs->rules.possible_writer = possible_writer.value_or("");
+        inputs->unread_memory = possible_writer ? "" : possible_writer.error().message;
     }
     return inputs;
 }

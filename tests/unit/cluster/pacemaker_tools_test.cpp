@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/cluster/corosync_times.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/cluster/tool_answers.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -22,6 +23,44 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using ::testing::StartsWith;
+
+TEST(ANodesHistory, TellsAFencingFromAShutdownInMaintenance)
+{
+    using Presence = model::NodeHistory::Presence;
+    using LastAction = model::NodeHistory::LastAction;
+    const std::string down =
+        R"(<node_state uname="M1" crmd="offline" join="down" expected="down"/>)";
+    EXPECT_EQ(parse_node_history(down), (model::NodeHistory{Presence::down, LastAction::none}));
+    EXPECT_EQ(
+        parse_node_history(
+            down + "\n" + R"(<lrm_rsc_op operation="promote" rc-code="0" op-status="0"/>)"),
+        (model::NodeHistory{Presence::down, LastAction::other}));
+    EXPECT_EQ(parse_node_history(R"(<node_state crmd="1799436880"/>)").presence, Presence::online);
+    EXPECT_EQ(parse_node_history(R"(<node_state crmd="0" join="down"/>)").presence, Presence::lost);
+    EXPECT_EQ(parse_node_history(""), model::NodeHistory());
+}
+
+TEST(ANodesHistory, ShowsAClosedServerOnlyByAFinishedAction)
+{
+    using LastAction = model::NodeHistory::LastAction;
+    const auto last = [](const char* operation, int code, int status = 0) {
+        return parse_node_history(cat("<lrm_rsc_op operation_key=\"k\" operation=\"",
+                                      operation,
+                                      "\" rc-code=\"",
+                                      code,
+                                      "\" op-status=\"",
+                                      status,
+                                      "\"/>"))
+            .last_action;
+    };
+    EXPECT_EQ(last("stop", 0), LastAction::closed);
+    EXPECT_EQ(last("demote", 0), LastAction::closed);
+    EXPECT_EQ(last("monitor", 7), LastAction::closed);
+    EXPECT_EQ(last("start", 0), LastAction::started);
+    EXPECT_EQ(last("monitor", 8), LastAction::other);
+    EXPECT_EQ(last("demote", 1), LastAction::other);
+    EXPECT_EQ(last("stop", 193, -1), LastAction::other);
+}
 
 class PacemakerToolsTest : public ::testing::Test {
 protected:

@@ -39,7 +39,7 @@ mmm_unit_test(model_notes_test
 mmm_unit_test(model_writer_test
     SOURCES writer/backlog_test.cpp writer/host_lease_test.cpp writer/killed_commits_test.cpp writer/survey_test.cpp writer/writer_lease_test.cpp writer/writer_plans_test.cpp
         writer/transaction_drain_test.cpp writer/cut_off_writer_test.cpp
-        writer/alone_test.cpp writer/semi_sync_change_test.cpp
+        writer/alone_test.cpp writer/replica_silence_test.cpp writer/semi_sync_change_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
     SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp following/ring_limit_test.cpp
@@ -48,7 +48,7 @@ mmm_unit_test(model_following_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test
     SOURCES promotion/promotion_plan_test.cpp promotion/witnesses_test.cpp promotion/last_term_test.cpp
-        promotion/stored_inputs_test.cpp promotion/change_to_lossless_test.cpp
+        promotion/stored_inputs_test.cpp promotion/change_to_lossless_test.cpp promotion/former_writer_test.cpp
     ALONE promotion/place_promotion_test.cpp promotion/promotion_refusal_test.cpp
         promotion/proof_test.cpp
     LIBRARIES mmm_model)

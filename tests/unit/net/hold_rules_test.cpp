@@ -49,6 +49,20 @@ TEST(AHold, OfSomeConnectionsDropsOnlyTheirAnswers)
     EXPECT_THAT(hold_rules({.port = 3306, .only = ClientPorts()}), Not(HasSubstr("drop")));
 }
 
+TEST(AHold, ThatAcceptsRequestsDropsOnlyAnswers)
+{
+    const auto rules = hold_rules({.port = 3306, .on_exempt = {40001}, .accepts_requests = true});
+    EXPECT_THAT(rules, HasSubstr("answers tcp sport @held tcp flags & (rst | syn) == 0 drop\n"));
+    EXPECT_THAT(rules, Not(HasSubstr("add rule inet mmm_hold_3306 requests")));
+}
+
+TEST(AHold, HasACopyThatSurvivesAFlush)
+{
+    const auto rules = hold_rules({.port = 3306}, TableKind::owned);
+    EXPECT_THAT(rules, HasSubstr("add table inet mmm_hold_3306_owned { flags owner; }\n"));
+    EXPECT_THAT(rules, Not(HasSubstr("mmm_hold_3306 ")));
+}
+
 TEST(AHoldsSenders, AreTheElementsOfTheListing)
 {
     const std::string head = "table inet mmm_hold_3306 {\n\tset senders {\n\t\tsize 65535\n";

@@ -157,7 +157,7 @@ std::vector<Rule> client_rules()
         {"clients_held_back",
          critical,
          check_hold,
-         "A MariaDB primary blocks its clients until a lost node is fenced"},
+         "The primary blocks its clients, because no replica receives its binary log"},
         {"connections_exhausted",
          critical,
          check_writer_has_room,

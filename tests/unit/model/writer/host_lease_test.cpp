@@ -25,6 +25,28 @@ TEST(AHostLease, CountsFromTheMomentAtWhichTheRenewalWasSent)
     EXPECT_EQ(lease.left(9000), 0ms);
 }
 
+TEST(AHostLease, IsOverdueLongBeforeItRunsOut)
+{
+    EXPECT_FALSE(lease_from_1000_ms().is_overdue(1500));
+    EXPECT_TRUE(lease_from_1000_ms().is_overdue(2000));
+    EXPECT_FALSE(HostLease().is_overdue(2000));
+}
+
+TEST(AFencedServer, IsShutDownAtOnceUnlessItMayBeWritable)
+{
+    EXPECT_EQ(next_step_for({}), FencedServerStep::shut_down);
+    EXPECT_EQ(next_step_for({.since_end = 1s, .may_be_writable = true}), FencedServerStep::wait);
+    EXPECT_EQ(next_step_for({.since_end = 3s, .may_be_writable = true}), FencedServerStep::kill);
+    EXPECT_EQ(next_step_for({.has_started = false}), FencedServerStep::wait);
+}
+
+TEST(AFencedServer, MayTakeLongToShutDownOnlyWithoutConnections)
+{
+    EXPECT_EQ(next_step_for({.since_end = 60s}), FencedServerStep::kill);
+    EXPECT_EQ(
+        next_step_for({.since_end = 60s, .has_tcp_sockets = false}), FencedServerStep::shut_down);
+}
+
 TEST(AHostLease, OutlastsCorosyncsWaitForAnotherHost)
 {
     EXPECT_GT(host_lease_for(3500ms), 3500ms + renewal_interval);
