@@ -135,7 +135,8 @@ void add_watchdog(
               "sbd",
               "enable",
               cat("watchdog=", watchdog->device),
-              cat("SBD_WATCHDOG_TIMEOUT=", watchdog->timeout.count())}});
+              cat("SBD_WATCHDOG_TIMEOUT=", watchdog->timeout.count()),
+              without_watchdog_probe}});
     }
 }
 
@@ -254,8 +255,12 @@ Outcome make_cluster(
                 .exit_status = exit_failed};
         }
     }
-    const auto commands =
-        cluster_commands(wanted.config, look_at_setup(wanted.config, host, status.value_or({})));
+    const auto setup = look_at_setup(wanted.config, host, status.value_or({}));
+    if (const auto usable = setup.has_sbd ? Result<>() : check_watchdog(wanted.config, host);
+        !usable) {
+        return failed(usable.error());
+    }
+    const auto commands = cluster_commands(wanted.config, setup);
     if (commands.empty()) {
         return {.text = cat("the cluster exists already; ", what_next(wanted.config, cluster))};
     }

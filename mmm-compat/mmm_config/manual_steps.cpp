@@ -15,6 +15,7 @@
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/leave_plan.h"
+#include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/fencing_devices.h"
 
 #include <algorithm>
@@ -85,6 +86,8 @@ struct OutsideComparison {
                     name,
                     " addr=",
                     address,
+                    " ",
+                    without_watchdog_probe,
                     " (all steps: docs/runbooks.md, \"Another address for a host\")");
             } else if (is_odd_one || (!former.empty() && former != address)) {
                 difference.notes.push_back(cat("stays: Corosync reaches ", name, " at ", known));
@@ -143,7 +146,8 @@ struct OutsideComparison {
                 voter,
                 " addr=",
                 vote->address,
-                " --start --enable");
+                " --start --enable ",
+                without_watchdog_probe);
         }
         for (const auto& place : current.locations) {
             if (place.id == cat("mmm-hosts-", model::database_id, "-", place.node) &&
@@ -177,11 +181,14 @@ struct OutsideComparison {
             (config.top.given("watchdog_timeout") &&
              differs("SBD_WATCHDOG_TIMEOUT", cat(wish->timeout.count())))) {
             refuse(
-                "sbd cannot change its watchdog or time-out while it runs; first: pcs cluster stop "
+                "sbd cannot change its watchdog or time-out while it runs; first: \"mmm_config "
+                "host\" on each node, which checks the device, pcs cluster stop "
                 "--all, pcs stonith sbd enable watchdog=",
                 wish->device,
                 " SBD_WATCHDOG_TIMEOUT=",
                 wish->timeout.count(),
+                " ",
+                without_watchdog_probe,
                 ", pcs cluster start --all");
         }
     }

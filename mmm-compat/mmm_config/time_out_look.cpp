@@ -77,7 +77,8 @@ std::vector<std::string> watchdog_obstacles(
     // Pacemaker shuts down on a node that shall wait for a watchdog and has no sbd.
     if (!model::has_sbd(properties_of(current))) {
         return {
-            cat("cluster.conf has a watchdog, but sbd does not run; enable sbd with \"mmm_config "
+            cat("cluster.conf has a watchdog, but sbd does not run; run \"mmm_config host\" on "
+                "each node, which checks the device, enable sbd with \"mmm_config "
                 "cluster\", then ",
                 restart_for_sbd)};
     }

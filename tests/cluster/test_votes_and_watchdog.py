@@ -16,7 +16,10 @@ from support.typed_page import TypedPage
 
 PAGE, SECTION = "fencing.md", "Two hosts and a third vote"
 RATE = 50
-WATCHDOG = "/etc/lab-watchdog"  # a plain file
+WATCHDOG = "/etc/lab-watchdog"
+# Linux reserves the major number 60 for local use, so no driver answers. The node's sysfs says what a driver would.
+MOCK_WATCHDOG = (f"rm -f {WATCHDOG}; mknod {WATCHDOG} c 60 0; mount -t tmpfs mock /sys/dev/char; mkdir /sys/dev/char/60:0; "
+                 "echo DEVNAME=watchdog0 >/sys/dev/char/60:0/uevent")
 TIMES = ("corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus quorum.device.timeout | cut -d= -f2; "
          "crm_resource --resource mysql --get-parameter lease 2>/dev/null || true")
 # Stands in for ipmitool. The file /run/dead-ADDRESS makes a controller silent.
@@ -71,7 +74,8 @@ class WithAVoterAndAWatchdog(TwoHosts):
     def install_stand_in(self, node):
         with open(os.path.join(REPOSITORY, "tests", "lab", "sbd_stand_in"), encoding="utf-8") as file:
             self.shell(node, 'mkdir -p /usr/lib/lab; printf %s "$1" >/usr/lib/lab/sbd; chmod 755 /usr/lib/lab/sbd; '
-                             'ln -sf /usr/lib/lab/sbd /usr/sbin/sbd; touch "$2"; systemctl disable sbd', file.read(), WATCHDOG)
+                             'ln -sf /usr/lib/lab/sbd /usr/sbin/sbd; systemctl disable sbd', file.read())
+        self.shell(node, MOCK_WATCHDOG)
 
     def make_the_fencing_device(self):
         """There is none. Instead: apply does not trust a watchdog that is slower than the cluster's wait."""
@@ -89,6 +93,7 @@ class WithAVoterAndAWatchdog(TwoHosts):
         options = f"--durability lossless --watchdog {WATCHDOG} --voter"
         self.type_section(PAGE, SECTION, lambda text: text.replace(f"{WRITER_IP} --quorum-device", f"{WRITER_IP} {options}"))
         self.assertIn(f"watchdog                {WATCHDOG}", self.run_on("M2", "cat", DESCRIPTION))
+        self.assertEqual([node for node in self.members if "probed" in self.shell(node, "ls /run")], [])
         self.wait_until_whole()
         self.assertIn('mmm_cluster_fencing_works{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql"} 1\n', self.run_on("M1", "mmm_metrics"))
         move_and_restart_quietly(self)

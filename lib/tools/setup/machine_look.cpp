@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdlib>
 #include <memory>
 #include <vector>
 
@@ -34,6 +35,21 @@ std::string watchdog_driver(ThisHost& host, const std::string& device)
         }
     }
     return {};
+}
+
+/// The kernel names every watchdog "watchdog" or "watchdogN", whatever its path is.
+bool is_watchdog(ThisHost& host, const std::string& device)
+{
+    const auto found = split(
+        host.run({"stat", "--dereference", "--format=%A 0x%t 0x%T", "--", device}).value_or(""));
+    if (found.size() != 3 || !found[0].starts_with('c')) {
+        return false;
+    }
+    const auto number = [](const std::string& hex) {
+        return std::strtoul(hex.c_str(), nullptr, 0);
+    };
+    const auto path = cat("/sys/dev/char/", number(found[1]), ":", number(found[2]), "/uevent");
+    return host.read(path).value_or("").contains("DEVNAME=watchdog");
 }
 
 /// The first three numbers of "Pacemaker 2.1.5" or "0.11.5"; fewer if the text has none.
@@ -114,6 +130,11 @@ Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host)
             Errc::missing_software,
             "cluster.conf has a quorum device; install corosync-qdevice on this host"};
     }
+    return check_watchdog(config, host);
+}
+
+Result<> check_watchdog(const model::MmmConfig& config, ThisHost& host)
+{
     const auto watchdog = model::watchdog_of(config);
     if (watchdog && !host.exists("/usr/sbin/sbd")) {
         return Error{
@@ -125,6 +146,14 @@ Result<> check_cluster_programs(const model::MmmConfig& config, ThisHost& host)
             cat("this host has no ",
                 watchdog->device,
                 "; load the driver of its watchdog, or give the virtual machine one")};
+    }
+    if (watchdog && !is_watchdog(host, watchdog->device)) {
+        return Error{
+            Errc::bad_on_this_host,
+            cat(watchdog->device,
+                " is not a watchdog device that the kernel has registered; load the watchdog's "
+                "driver, or correct \"watchdog\" in cluster.conf (/sys/class/watchdog lists the "
+                "devices)")};
     }
     return {};
 }

@@ -49,6 +49,14 @@ bool has_cluster_password(const model::MmmConfig& config, ThisHost& host);
 /// is enabled.
 void add_pcsd_step(ThisHost& host, std::vector<MachineStep>& steps);
 
+/// Checks with stat and sysfs that the description's device is a watchdog. It never opens the
+/// device, because that starts the timer. Errors: missing_software without sbd; bad_on_this_host.
+Result<> check_watchdog(const model::MmmConfig& config, ThisHost& host);
+
+/// For "pcs stonith sbd enable" and "pcs cluster node add". Without it pcs runs "sbd
+/// query-watchdog" on the nodes, which opens every watchdog and resets some machines.
+constexpr const char* without_watchdog_probe = "--no-watchdog-validation";
+
 /// Corosync does not start without sbd, nor sbd without its watchdog, whose driver may have been
 /// loaded by hand. No step without a watchdog, or when the driver is part of the kernel.
 void add_watchdog_step(

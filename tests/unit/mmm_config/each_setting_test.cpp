@@ -139,11 +139,14 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
         {"tls_key", {"/srv/key\ntls_cert /srv/certificate"}},
         {"source", {"192.168.1.70"}},
         {"gtid_mode", {"off", "mmm_config leave"}},
-        {"watchdog", {"/dev/watchdog1", "pcs stonith sbd enable"}},
+        {"watchdog", {"/dev/watchdog1", "--no-watchdog-validation"}},
         {"watchdog_timeout", {"20\nwatchdog /dev/watchdog", "pcs stonith sbd enable"}},
         {"monitor->ping_ips", {"192.168.0.1"}},
         {"monitor->mode", {"wait"}},
-        {"host->ip", {"192.168.0.80", "pcs cluster node add M2 addr=192.168.0.80", "M2"}},
+        {"host->ip",
+         {"192.168.0.80",
+          "pcs cluster node add M2 addr=192.168.0.80 --no-watchdog-validation",
+          "M2"}},
         {"host->mode",
          {"master\n</host>\n<role writer>\nhosts M1, M2, slave1\n</role>\n<host slave1>",
           "",
@@ -206,7 +209,9 @@ TEST_F(AChangedSetting, OfAVoterNeedsAChangeOfTheNodes)
 {
     add_node("arbiter", "192.168.0.60");
     ASSERT_EQ(apply_with("voter arbiter=192.168.0.60").exit_status, exit_done);
-    expect_answer("voter arbiter=192.168.0.61", "pcs cluster node add arbiter addr=192.168.0.61");
+    expect_answer(
+        "voter arbiter=192.168.0.61",
+        "pcs cluster node add arbiter addr=192.168.0.61 --start --enable --no-watchdog-validation");
     expect_answer("", "pcs cluster node remove arbiter");
 }
 

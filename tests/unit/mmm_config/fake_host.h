@@ -58,6 +58,15 @@ public:
 
     void tell(std::string_view step) override { told.emplace_back(step); }
 
+    /// With sbd, and a device that stat and sysfs call a watchdog.
+    void add_watchdog(const std::string& device)
+    {
+        files["/usr/sbin/sbd"] = "";
+        files[device] = "";
+        files["/sys/dev/char/10:130/uevent"] = "MAJOR=10\nMINOR=130\nDEVNAME=watchdog\n";
+        answers.emplace_back("stat --dereference", std::string("crw------- 0xa 0x82\n"));
+    }
+
     [[nodiscard]] std::vector<std::string> commands() const
     {
         std::vector<std::string> words;

@@ -136,6 +136,8 @@ TEST_F(TheHosts, GetSbdSetUpThoughItsPackageHasEnabledIt)
     };
     are_nodes({"slave1", "M2", "M1"});
     host.answers = {{"is-active", Error{Errc::tool_failed, "inactive"}}};
+    EXPECT_EQ(make_cluster(wanted, {.dry_run = true}, host, cluster, {}).exit_status, exit_failed);
+    host.add_watchdog("/dev/watchdog");
     auto& file = host.files["/etc/default/sbd"];
 
     file = "SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS=\n";

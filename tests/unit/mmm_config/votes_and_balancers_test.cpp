@@ -107,7 +107,8 @@ TEST(AQuorumDevice, ComesBeforeSbdAndBothBeforeTheStart)
         "pcs host auth -u hacluster 10.0.0.9",
         "pcs quorum device add timeout=3000 sync_timeout=10000 model net host=10.0.0.9 "
         "algorithm=ffsplit",
-        "pcs stonith sbd enable watchdog=/dev/watchdog0 SBD_WATCHDOG_TIMEOUT=15"};
+        "pcs stonith sbd enable watchdog=/dev/watchdog0 SBD_WATCHDOG_TIMEOUT=15 "
+        "--no-watchdog-validation"};
 
     EXPECT_THAT(
         commands_for(options, {}),
@@ -266,9 +267,26 @@ TEST_F(AWatchdog, NeedsSbdAndItsDevice)
     host.files["/usr/sbin/sbd"] = "";
     EXPECT_THAT(
         check_cluster_programs(wanted.config, host).error().message, HasSubstr("no /dev/watchdog"));
-    host.files["/dev/watchdog"] = "";
+    host.add_watchdog("/dev/watchdog");
     EXPECT_TRUE(check_cluster_programs(wanted.config, host));
-    EXPECT_THAT(host.ran, IsEmpty());
+    EXPECT_THAT(host.commands(), ElementsAre(testing::StartsWith("stat ")));
+}
+
+TEST_F(AWatchdog, IsNoOtherFileOrDevice)
+{
+    host.add_watchdog("/dev/watchdog");
+    host.files["/sys/dev/char/1:3/uevent"] = "MAJOR=1\nMINOR=3\nDEVNAME=null\n";
+    for (const std::string found :
+         {"-rw------- 0x0 0x0",
+          "brw------- 0xa 0x82",
+          "crw-rw-rw- 0x1 0x3",
+          "crw------- 0xf7 0x0",
+          ""}) {
+        host.answers = {{"stat", found}};
+        const auto checked = check_cluster_programs(wanted.config, host);
+        EXPECT_THAT(checked ? "" : checked.error().message, HasSubstr("is not a watchdog"))
+            << found;
+    }
 }
 
 TEST_F(AWatchdog, IsNotWaitedForWhileSbdDoesNotRun)
