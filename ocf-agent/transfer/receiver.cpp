@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/net/tcp_link.h"
 #include "lib/node/host_address.h"
+#include "lib/node/login_keeper.h"
 #include "lib/node/observe.h"
 #include "lib/tools/adapters/tls/stream.h"
 #include "lib/tools/copies/backup_tool.h"
@@ -210,6 +211,22 @@ private:
         return tables ? Result<>() : Error{Errc::internal, tables.error().message};
     }
 
+    /// With a CA file if the agent verifies the other host's server. The login checks the address
+    /// in the certificate, which CLONE cannot. It also tells a new host that this server has the
+    /// cluster's certificate.
+    [[nodiscard]] Result<db::Endpoint> endpoint_of_donor() const
+    {
+        const auto& database = order_.database;
+        RETURN_IF_ERROR(
+            mysql::log_in(database, order_.from, Deadline::after(std::chrono::minutes(1))));
+        auto endpoint = mysql::endpoint_of(database, order_.from);
+        if (endpoint && endpoint->tls != db::Tls::required) {
+            endpoint->tls = db::Tls::required;
+            endpoint->tls_ca.clear();
+        }
+        return endpoint;
+    }
+
     /// The other host's server gives its data to one of this host's.
     Result<> fetch()
     {
@@ -217,12 +234,15 @@ private:
         RETURN_IF_ERROR(address);
         // CLONE takes no IPv6 address, but a name for one.
         const auto text = net::to_text(*address);
+        const auto endpoint = endpoint_of_donor();
+        RETURN_IF_ERROR(endpoint);
         const copies::CloneDonor donor{
             .host = order_.from,
             .address = !text.contains(':') ? text : order_.from,
             .port = order_.database.port,
             .account = replacement_.server().account,
-            .limit_rate = order_.limit_rate};
+            .limit_rate = order_.limit_rate,
+            .endpoint = *endpoint};
         std::uint64_t here = 0;
         auto stall = Deadline::after(stall_limit);
         auto fetched = copies::fetch_clone(

@@ -103,6 +103,12 @@ class MariaDB1011(ClusterTest):
     def test_a_server_without_the_clusters_certificate_is_not_believed(self):
         """Its host does not tell of the change, as somebody in the middle would not."""
         type(self).broken = True
+        for node in ("M1", "slave1"):
+            self.run_on(node, "sh", "-ec", f"echo monitoring_password S3cret >>{DESCRIPTION}; mmm_config host --yes")
+
+        def is_monitored():
+            return bool(re.search('mmm_server_read_only{.*"slave1"', self.run_on("M1", "mmm_metrics")))
+        self.wait_for("the monitoring's login", is_monitored)
         self.run_on("slave1", "sh", "-ec",
                     "cd /etc/mysql/mmm-ha; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.pem -out new "
                     f"-subj /CN={ADDRESSES['slave1']} -addext subjectAltName=IP:{ADDRESSES['slave1']} 2>&1; "
@@ -111,6 +117,7 @@ class MariaDB1011(ClusterTest):
                  "SET GLOBAL super_read_only = 0; ALTER INSTANCE RELOAD TLS; SET GLOBAL super_read_only = 1")
         self.wait_for("a finding", lambda: re.search("login to slave1.*has shown a certificate of the cluster before",
                                                      self.run_on("M1", "sh", "-c", "mmm_control why || true")), 90)
+        self.assertFalse(is_monitored())
 
     @in_the_long_run
     def test_the_site_changes_to_its_own_certificates(self):

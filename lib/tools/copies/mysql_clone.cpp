@@ -3,6 +3,8 @@
 #include "lib/tools/copies/mysql_clone.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/guarded_path.h"
+#include "lib/base/replace_file.h"
 #include "lib/base/text.h"
 #include "lib/db/grants.h"
 #include "lib/model/server/local_changes.h"
@@ -172,10 +174,8 @@ std::string clone_statement(
 /// copy.
 Result<> take_character_sets(db::Connection& recipient, const CloneDonor& donor)
 {
-    auto connection = db::Connection::open(
-        {.socket = {}, .address = donor.address, .port = donor.port, .tls = db::Tls::required},
-        donor.account,
-        Deadline::after(end_limit));
+    auto connection =
+        db::Connection::open(donor.endpoint, donor.account, Deadline::after(end_limit));
     const auto rows =
         connection
             ? connection->query(
@@ -272,6 +272,14 @@ Result<> fetch_clone(
     ScratchWish wish{.data_folder = seed_folder, .arguments = {"--plugin-load-add=mysql_clone.so"}};
     if (server.effort.threads != 0) { // else CLONE adds threads while that makes it faster
         wish.arguments.push_back(cat("--loose-clone-max-concurrency=", server.effort.threads));
+    }
+    if (!donor.endpoint.tls_ca.empty()) {
+        // A copy, because the file may be in the data directory, which the sandbox hides.
+        const auto copy = cat(workshop.path(), "/donor-ca.pem");
+        RETURN_IF_ERROR(replace_file(
+            copy, read_guarded(donor.endpoint.tls_ca), readable_by_all, Lasting::until_reboot));
+        wish.arguments.push_back(
+            cat("--clone-ssl-ca=", place_in_sandbox(server, workshop.path()), "/donor-ca.pem"));
     }
     auto scratch = ScratchServer::start(server, workshop.path(), stopped, wish);
     RETURN_IF_ERROR(scratch);

@@ -21,6 +21,8 @@ struct CloneDonor {
     unsigned port = 3306;
     db::Account account;
     std::uint64_t limit_rate = 0; ///< bytes a second; 0: as fast as it goes
+    /// For logins over TLS. CLONE verifies the server with its tls_ca too, unless that is empty.
+    db::Endpoint endpoint = {};
 };
 
 /// Whether the local server can give its data: it has the plugin, and the account the privilege.

@@ -11,6 +11,8 @@
 #include "lib/config/history_file.h"
 #include "lib/config/option_file.h"
 #include "lib/db/server.h"
+#include "lib/node/configured_settings.h"
+#include "lib/node/settings.h"
 #include "lib/tools/adapters/backup_times_file.h"
 #include "lib/tools/adapters/corosync_file.h"
 
@@ -20,7 +22,6 @@ namespace {
 
 constexpr std::chrono::milliseconds server_budget{1000};
 constexpr std::chrono::milliseconds forecast_budget{2000};
-constexpr unsigned default_port = 3306;
 
 /// Empty without the file: a site may do without it.
 Result<std::optional<db::Account>> read_monitoring_account()
@@ -55,16 +56,27 @@ void identify_cluster(model::Observation& seen)
     seen.cluster_address = has_address ? file.nodes.front().addresses.front() : "";
 }
 
+/// Verifies a server wherever the agent does. Only root can record that a server has the cluster's
+/// certificate, so these programs do not try one that the agent has not verified yet.
+db::Endpoint monitoring_endpoint(const mysql::Settings& settings, const std::string& address)
+{
+    auto endpoint = mysql::endpoint_at(settings, address);
+    // The site's key, and perhaps its CA file, may be readable only by the server.
+    endpoint.tls_certificate.clear();
+    endpoint.tls_key.clear();
+    if (endpoint.tls != db::Tls::required || ::access(endpoint.tls_ca.c_str(), R_OK) != 0) {
+        endpoint.tls = db::Tls::preferred;
+        endpoint.tls_ca.clear();
+    }
+    return endpoint;
+}
+
 AskServer asking_as(const db::Account& account, const model::ResourceDefinition& database)
 {
-    const auto port =
-        parse_number<unsigned>(model::value_of(database.parameters, "replication_port"));
+    const auto settings = mysql::configured_settings(database);
     return [=](model::HostFacts host, Deadline deadline) {
-        const db::Endpoint endpoint{
-            .socket = "",
-            .address = host.address.empty() ? host.name : host.address,
-            .port = port.value_or(default_port),
-            .tls = db::Tls::preferred};
+        const auto endpoint =
+            monitoring_endpoint(settings, host.address.empty() ? host.name : host.address);
         const auto server = db::connect_server(endpoint, account, deadline);
         if (auto facts = server ? (*server)->read_facts() : server.error()) {
             host.facts = *std::move(facts);

@@ -5,12 +5,14 @@
 #include "lib/base/cat.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/db/login_paths.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/machine_look.h"
 
 #include <algorithm>
 
@@ -168,17 +170,24 @@ Result<std::string> ask_over_network(
     const std::string& login,
     std::string_view statement)
 {
-    return host.run(
-        {std::string(db::without_login_paths),
-         client,
-         "--defaults-file=/dev/stdin",
-         cat("--host=", other.text("ip")),
-         cat("--port=", other.text("mysql_port")),
-         "--connect-timeout=2",
-         "--batch",
-         "--skip-column-names",
-         cat("--execute=", statement)},
-        login);
+    std::vector<std::string> argv{
+        std::string(db::without_login_paths),
+        client,
+        "--defaults-file=/dev/stdin",
+        cat("--host=", other.text("ip")),
+        cat("--port=", other.text("mysql_port")),
+        "--connect-timeout=2",
+        "--batch",
+        "--skip-column-names",
+        cat("--execute=", statement)};
+    // On a host outside a cluster the record may be left from an earlier one.
+    if (host.exists(model::stored_path("verified-R", other.text("ip"))) &&
+        host.exists(db::trusted_authorities) && present_cluster(host) == PresentCluster::real) {
+        argv.push_back(cat("--ssl-ca=", db::trusted_authorities));
+        argv.emplace_back(
+            client == "mariadb" ? "--ssl-verify-server-cert" : "--loose-ssl-mode=VERIFY_IDENTITY");
+    }
+    return host.run(argv, login);
 }
 
 Result<AccountUse>

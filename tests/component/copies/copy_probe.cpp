@@ -109,11 +109,14 @@ Result<> try_out(const Call& call)
 /// The argument is the donor's port on this machine.
 Result<> clone(const Call& call)
 {
+    const auto port = parse_number<unsigned>(call.argument).value_or(0);
     const CloneDonor donor{
-        "the donor",
-        "127.0.0.1",
-        parse_number<unsigned>(call.argument).value_or(0),
-        call.server.account};
+        .host = "the donor",
+        .address = "127.0.0.1",
+        .port = port,
+        .account = call.server.account,
+        .endpoint = {
+            .socket = {}, .address = "127.0.0.1", .port = port, .tls = mmm::db::Tls::required}};
     return fetch_clone(call.server, donor, call.directory, {}, {});
 }
 
