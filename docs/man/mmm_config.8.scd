@@ -116,7 +116,8 @@ that everybody may read or write are refused.
 *host*
 	Prepares this host for the cluster. It creates the agent's and the replication account for each host's address, outside the
 	binary log, drops those for whole networks and for hosts that have left, and writes their passwords to
-	/etc/mmm-ha/credentials.cnf. It gives the server a certificate in /etc/mysql/mmm-ha, unless it has your own. It writes the server's settings to zz-mmm.cnf, and restarts the server if they
+	/etc/mmm-ha/credentials.cnf. It gives the server a certificate in /etc/mysql/mmm-ha, unless it has your own. It writes the server's settings to zz-mmm.cnf,
+	those that may be secrets to /etc/mysql/mmm-ha/secrets.cnf, and restarts the server if they
 	are new. It keeps systemd from starting the server, removes the distribution's example cluster, and sets the password of
 	the user hacluster. Then it runs the agent's preflight on this and the other servers, and names each fault. The server's
 	data is not changed. If cluster.conf has new passwords, the accounts get them.
@@ -125,11 +126,12 @@ that everybody may read or write are refused.
 	restarted only for what cannot wait, such as a binary log.
 
 	On the machine of the third vote it only allows pcs to log in, starts corosync-qnetd on a quorum device, and takes the secrets
-	that the machine does not need out of cluster.conf.
+	that the machine does not need, the comments and the sections <server> out of cluster.conf.
 
 *cluster*
 	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if cluster.conf has them, starts
 	the cluster, and prints an example of a fencing device for each node that has none. It does only what is missing.
+	It does not let pcs probe the watchdogs, which resets some machines; *host* checks each device without opening it.
 
 	*--keep-nodes*
 		If a cluster runs already with other nodes, succeeds and changes nothing. *apply* adds and removes hosts.

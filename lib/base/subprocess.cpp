@@ -44,11 +44,12 @@ Result<Pipe> make_pipe()
     return Pipe{Fd(ends[0]), Fd(ends[1])};
 }
 
-/// A file without a name: no program that reads slowly can hold us up, as with a pipe. It is for us
-/// alone, since clients of databases read no options out of a file that others can change.
+/// A file without a name: no program that reads slowly can hold us up, as with a pipe. Only we can
+/// write it, since clients of databases read no options out of a file that others can change. A
+/// child that changes its user can still open /dev/stdin; other users cannot reach the file.
 Result<Fd> make_input(std::string_view text)
 {
-    constexpr mode_t for_owner = 0600;
+    constexpr mode_t writable_by_owner = 0644;
     Fd file(::memfd_create("input", MFD_CLOEXEC));
     while (file.valid() && !text.empty()) {
         const ssize_t written = ::write(file.get(), text.data(), text.size());
@@ -57,7 +58,7 @@ Result<Fd> make_input(std::string_view text)
         }
         text.remove_prefix(static_cast<std::size_t>(written));
     }
-    if (!file.valid() || ::fchmod(file.get(), for_owner) != 0 ||
+    if (!file.valid() || ::fchmod(file.get(), writable_by_owner) != 0 ||
         ::lseek(file.get(), 0, SEEK_SET) != 0) {
         return system_error("prepare the standard input of a program");
     }

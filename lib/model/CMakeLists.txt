@@ -29,5 +29,6 @@ mmm_library(mmm_model
     server/server_version.cpp writer/transaction_drain.cpp host/commit_hang.cpp cluster/failure_expiry.cpp
     promotion/stored_inputs.cpp term/final_position.cpp writer/semi_sync_change.cpp following/lost_by_writer.cpp
     server/shown_value.cpp server/server_options.cpp server/data_directory.cpp server/error_causes.cpp host/check_schedule.cpp
-    server/restart_changes.cpp host/known_backups.cpp host/reported_settings.cpp writer/host_lease.cpp cluster/lease_fencing.cpp)
+    server/restart_changes.cpp host/known_backups.cpp host/reported_settings.cpp writer/host_lease.cpp cluster/lease_fencing.cpp
+    server/secret_settings.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

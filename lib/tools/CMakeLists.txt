@@ -29,7 +29,8 @@ mmm_library(mmm_tools_model
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp
     model/findings/holdbacks.cpp model/findings/tried_addresses.cpp model/findings/ordered_work.cpp model/findings/same_error.cpp
     model/findings/drift_rules.cpp
-    model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp)
+    model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp
+    model/mmm_files/reduced_description.cpp model/report/report_filter.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model PRIVATE ZLIB::ZLIB)
 
 mmm_library(mmm_tool_adapters
@@ -47,7 +48,8 @@ mmm_library(mmm_setup
     setup/server_settings.cpp setup/this_host.cpp setup/installation.cpp setup/leave_plan.cpp
     setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp
     setup/account_look.cpp setup/member_accounts.cpp setup/server_certificate.cpp
-    setup/brought_files.cpp setup/described_settings.cpp setup/host_survey.cpp setup/running_server.cpp setup/server_places.cpp setup/site_settings.cpp)
+    setup/brought_files.cpp setup/described_settings.cpp setup/host_survey.cpp setup/running_server.cpp setup/server_places.cpp setup/site_settings.cpp
+    setup/settings_files.cpp)
 target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE mmm_tls PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)

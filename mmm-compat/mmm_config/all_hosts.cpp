@@ -4,11 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/reported_settings.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/brought_files.h"
 #include "lib/tools/setup/machine_look.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
+#include "mmm-compat/mmm_config/prepare_third_vote.h"
 #include "mmm-compat/mmm_config/whole_plan.h"
 
 #include <algorithm>
@@ -17,9 +19,6 @@ namespace mmm::config_tool {
 
 namespace {
 
-/// A machine that joins gets those that this host has enabled.
-constexpr std::string_view units_of_a_host =
-    "mmm-archive-logs.timer mmm-metrics.timer mmm-metrics-listener mmm-agentx mmm-alert mmm-health";
 constexpr const char* schedule_of_backups = "/etc/cron.d/mmm-backup";
 
 /// A replica logs in to the writer, and an empty host to those with data, so these come first. Only
@@ -45,6 +44,7 @@ public:
         , shell_(wanted.config, around.host)
         , self_(own_name(wanted.config, around.host))
         , own_(look_at_files(wanted.config, around.host))
+        , for_vote_(description_for_third_vote(wanted, around.host))
     {
     }
 
@@ -159,10 +159,8 @@ private:
         }
         machine.has_steps =
             says(report, "unprepared") || (says(report, "stopped") && !machine.is_stopped);
-        machine.file_plan = plan_files(own_.present, machine.files);
-        if (!is_host) { // it needs no secret but those that pcs logs in with
-            std::erase_if(
-                machine.file_plan.to_bring, [](auto& file) { return file != "cluster.conf"; });
+        machine.file_plan = plan_files(files_for(name), machine.files);
+        if (!is_host) {
             add_new(obstacles_, values_of(report, "refusal"));
             text_ += machine.has_steps ? cat(join(values_of(report, "steps"), "\n"), "\n") : "";
         }
@@ -179,6 +177,22 @@ private:
             changes_.push_back(cat(name, ": mmm_config host"));
         }
         machines_.push_back(std::move(machine));
+    }
+
+    [[nodiscard]] bool is_vote(const std::string& name) const
+    {
+        return wanted_.config.host(name) == nullptr;
+    }
+
+    /// The third vote does not even get the digests of the other files, against which it could try
+    /// passwords.
+    [[nodiscard]] FileDigests files_for(const std::string& name) const
+    {
+        if (!is_vote(name)) {
+            return own_.present;
+        }
+        const auto digest = around_.host.run({"sha256sum"}, for_vote_.to_keep).value_or("unknown");
+        return {{{"cluster.conf", digest.substr(0, digest.find(' '))}}};
     }
 
     void check_files_of(const Machine& machine)
@@ -334,14 +348,15 @@ private:
             record == own_.brought ? Result<>() : around_.host.write(path, record.to_text(), true));
         for (const auto& machine : machines_) {
             auto done = bring(machine.name, shared_directory, machine.file_plan.to_bring);
-            if (done && machine.name != self_ && machine.files.brought != record) {
+            const FileDigests theirs{files_for(machine.name).by_name, record.number};
+            if (done && machine.name != self_ && machine.files.brought != theirs) {
                 done = shell_.demand(
                     machine.name,
                     cat("mkdir -p ",
                         model::lasting_directory,
                         " && install -m 600 /dev/stdin ",
                         path),
-                    record.to_text());
+                    theirs.to_text());
             }
             done = done && machine.is_new ? bring_extras(machine.name) : done;
             if (!done) {
@@ -362,6 +377,15 @@ private:
             return {};
         }
         around_.host.tell(cat("bring ", join(files, ", "), " to ", name));
+        if (is_vote(name)) { // it keeps no copy, because the file that is replaced may have secrets
+            return shell_.demand(
+                name,
+                cat("rm -f ",
+                    model::description_path,
+                    ".old && install -D -m 600 /dev/stdin ",
+                    model::description_path),
+                for_vote_.to_keep);
+        }
         std::vector<std::string> argv{
             "tar", "--create", "--file=-", "--directory", directory, "--"};
         argv.append_range(files);
@@ -395,7 +419,12 @@ private:
     Result<> prepare(const Machine& machine, bool keeps_warnings)
     {
         around_.host.tell(cat(keeps_warnings ? "check " : "prepare ", machine.name));
-        const auto answer = shell_.run(machine.name, "mmm_config host --yes 2>&1 >/dev/null");
+        const std::string command = "mmm_config host --yes 2>&1 >/dev/null";
+        const auto answer =
+            is_vote(machine.name)
+                ? shell_.run(
+                      machine.name, with_description_from_input(command), for_vote_.for_setup)
+                : shell_.run(machine.name, command);
         if (!answer || !answer->is_ok) {
             return Error{
                 Errc::tool_failed,
@@ -438,6 +467,7 @@ private:
     HostShell shell_;
     std::string self_;
     HostFiles own_;
+    VoteDescription for_vote_;
     bool has_cluster_ = false; ///< it runs on this host
     Reports reports_;
     WholePlan plan_;
@@ -458,7 +488,9 @@ std::optional<Outcome> apply_on_all_hosts(
     const Confirm& confirm,
     std::vector<std::string>& warnings)
 {
-    if (command.is_of_this_host || wanted.shared_text.empty()) {
+    // The third vote's cluster.conf is incomplete, and must not reach the hosts.
+    if (command.is_of_this_host || wanted.shared_text.empty() ||
+        is_third_vote(wanted.config, around.host)) {
         return std::nullopt;
     }
     AllHosts hosts(wanted, command, around);

@@ -19,6 +19,7 @@
 #include "mmm-compat/mmm_config/host_changes.h"
 #include "mmm-compat/mmm_config/manual_steps.h"
 #include "mmm-compat/mmm_config/parameter_change.h"
+#include "mmm-compat/mmm_config/removed_host.h"
 #include "mmm-compat/mmm_config/take_over_steps.h"
 #include "mmm-compat/mmm_config/time_out_look.h"
 
@@ -214,16 +215,15 @@ Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster
     return {.text = std::string(applied)};
 }
 
-/// The steps change the configuration, so it is compared anew.
-Outcome change_hosts(
+/// The steps `before` have changed the configuration, so it is compared anew.
+Outcome finish_host_change(
     const Wanted& wanted,
     const HostChange& hosts,
     ThisHost& host,
     ConfigCluster& cluster,
     bool is_on_all_hosts)
 {
-    const auto prepared = run_steps(hosts.before, host);
-    const auto comparison = prepared ? compare_with(wanted, cluster) : prepared.error();
+    const auto comparison = compare_with(wanted, cluster);
     if (!comparison) {
         return failed(comparison.error());
     }
@@ -236,6 +236,26 @@ Outcome change_hosts(
     const auto finished = settled ? run_steps(hosts.after, host) : settled;
     return finished ? Outcome{.text = cat(applied, is_on_all_hosts ? "" : hosts.next)}
                     : failed(finished.error());
+}
+
+Outcome change_hosts(
+    const Wanted& wanted,
+    const HostChange& hosts,
+    ThisHost& host,
+    ConfigCluster& cluster,
+    const Apply& command)
+{
+    if (const auto prepared = run_steps(hosts.before, host); !prepared) {
+        return failed(prepared.error());
+    }
+    std::vector<std::string> warnings;
+    for (const auto& removed : hosts.leaving) {
+        add_new(
+            warnings, delete_secrets_on(removed, wanted.config, host, !command.is_of_this_host));
+    }
+    auto outcome = finish_host_change(wanted, hosts, host, cluster, command.is_plan_shown);
+    add_new(outcome.messages, warnings);
+    return outcome;
 }
 
 /// Servers that are in use, or that an interrupted run has begun to take over.
@@ -512,10 +532,9 @@ Outcome apply(
         !granted) {
         return failed(granted.error());
     }
-    auto outcome = running ? take_over({wanted, host, cluster, preflight}, *running, hosts)
-                   : hosts.empty()
-                       ? change(wanted, *comparison, cluster)
-                       : change_hosts(wanted, hosts, host, cluster, command.is_plan_shown);
+    auto outcome = running         ? take_over({wanted, host, cluster, preflight}, *running, hosts)
+                   : hosts.empty() ? change(wanted, *comparison, cluster)
+                                   : change_hosts(wanted, hosts, host, cluster, command);
     add_new(outcome.messages, warnings);
     if (command.yes && !command.is_plan_shown) {
         outcome.text.insert(0, text);

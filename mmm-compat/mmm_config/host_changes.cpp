@@ -50,6 +50,9 @@ public:
                 remove(*node(name));
                 has_removed = true;
             }
+            if (config_.host(name) == nullptr && entry.contains(':')) {
+                delete_secrets({name, entry.substr(name.size() + 1)});
+            }
         }
         if (has_removed && change_.next.empty()) {
             change_.next = "next: \"mmm_config host\" on each host, which drops the accounts of "
@@ -255,6 +258,8 @@ private:
             if (const auto watchdog = model::watchdog_of(config_)) {
                 argv.push_back(cat("watchdog=", watchdog->device));
             }
+            // Also without a watchdog in cluster.conf: the site may have enabled sbd itself.
+            argv.emplace_back(without_watchdog_probe);
             if (has_absent_node()) {
                 argv.emplace_back("--skip-offline");
             }
@@ -359,6 +364,23 @@ private:
             cat("wait until ", name, " has stopped its server"),
             {"crm_resource", "--wait", "--timeout=280"});
         take_out(host);
+    }
+
+    /// Not on a machine that stays in the cluster, under another name or as its third vote.
+    void delete_secrets(const model::NamedNode& host)
+    {
+        auto staying = model::nodes_of(config_);
+        if (const auto vote = model::third_vote_of(config_)) {
+            staying.push_back({vote->name, vote->address});
+        }
+        if (!is_called(cluster_.self, host.name) &&
+            std::ranges::none_of(staying, [&](const auto& each) {
+                return each.name == host.name || each.address == host.address;
+            })) {
+            change_.lines.push_back(
+                cat("- the cluster's passwords and keys on ", host.name, ", if ssh reaches it"));
+            change_.leaving.push_back(host);
+        }
     }
 
     void tell_of_masters()

@@ -40,6 +40,8 @@ struct HostChange {
     std::vector<Step> before = {}; ///< the change of the resources
     std::vector<Step> after = {};
     std::string next = {}; ///< what is left for the operator
+    /// These lose their secrets after the steps `before`, while host_map still has them.
+    std::vector<model::NamedNode> leaving = {};
 
     [[nodiscard]] bool empty() const { return lines.empty(); }
 };

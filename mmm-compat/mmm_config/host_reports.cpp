@@ -97,10 +97,14 @@ Result<SurveyAnswers> ask_for_report(
         command += value.empty() ? "" : cat(" ", option, " ", for_shell(value));
     }
     if (!wanted.shared_text.empty()) {
-        command = "d=$(mktemp -d -p /run) && trap 'rm -r $d' EXIT && umask 077 && cat "
-                  ">$d/cluster.conf && mmm_config plan --this-host --config-dir $d";
+        command = with_description_from_input("mmm_config plan --this-host");
     }
-    const auto answer = shell.run(name, command, wanted.shared_text);
+    const auto answer = shell.run(
+        name,
+        command,
+        wanted.config.host(name) == nullptr
+            ? description_for_third_vote(wanted, shell.this_host()).for_setup
+            : wanted.shared_text);
     RETURN_IF_ERROR(answer);
     Reports found;
     add_reports(answer->text, found);

@@ -39,6 +39,14 @@ std::string for_shell(std::string_view word)
     return text + "'";
 }
 
+std::string with_description_from_input(std::string_view command)
+{
+    return cat(
+        "d=$(mktemp -d -p /run) && trap 'rm -r $d' EXIT && (umask 077 && cat >$d/cluster.conf) && ",
+        command,
+        " --config-dir $d");
+}
+
 Result<ShellAnswer>
 HostShell::run(const std::string& name, const std::string& command, std::string_view input)
 {
@@ -71,7 +79,8 @@ HostShell::run(const std::string& name, const std::string& command, std::string_
     } else { // ssh may know the host's key under either its address or its name
         const auto* host = config_.host(name);
         const auto vote = model::third_vote_of(config_).value_or(model::ThirdVote{});
-        answer = by_ssh(host == nullptr ? vote.address : host->text("ip"));
+        const auto other = addresses_.contains(name) ? addresses_.at(name) : vote.address;
+        answer = by_ssh(host == nullptr ? other : host->text("ip"));
         const auto by_name = answer ? answer : by_ssh(name);
         answer = by_name ? by_name : answer;
     }

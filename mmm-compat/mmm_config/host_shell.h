@@ -19,6 +19,9 @@ std::string own_name(const model::MmmConfig& config, ThisHost& host);
 /// One word for a shell.
 std::string for_shell(std::string_view word);
 
+/// Makes a command of mmm_config read cluster.conf from standard input, and keep no copy of it.
+std::string with_description_from_input(std::string_view command);
+
 struct ShellAnswer {
     bool is_ok = false;
     std::string text; ///< standard output and standard error
@@ -32,6 +35,14 @@ public:
     {
     }
 
+    [[nodiscard]] ThisHost& this_host() const { return host_; }
+
+    /// For a host that is no longer in the description.
+    void add_host(const std::string& name, const std::string& address)
+    {
+        addresses_[name] = address;
+    }
+
     /// `name` is a host's or the third vote's. Errors: those of ssh.
     Result<ShellAnswer>
     run(const std::string& name, const std::string& command, std::string_view input = {});
@@ -43,7 +54,8 @@ public:
 private:
     const model::MmmConfig& config_;
     ThisHost& host_;
-    std::map<std::string, std::string> targets_; ///< under which ssh has reached each host
+    std::map<std::string, std::string> targets_;   ///< under which ssh has reached each host
+    std::map<std::string, std::string> addresses_; ///< of add_host()
 };
 
 } // namespace mmm::config_tool

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/model/server/local_changes.h"
 #include "lib/model/server/restart_changes.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
@@ -16,6 +17,7 @@
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/machine_look.h"
 #include "lib/tools/setup/running_server.h"
+#include "lib/tools/setup/settings_files.h"
 
 #include <algorithm>
 #include <iterator>
@@ -99,13 +101,22 @@ struct Doer {
     {
         const auto assignment = cat("SET GLOBAL ", step.name, " = ");
         const bool is_dynamic = run_sql(cat(assignment, "@@GLOBAL.", step.name, ";\n")).has_value();
-        return is_dynamic ? run_sql(cat("SET sql_mode = '';\n", assignment, step.value, ";\n"))
-                          : Result<>();
+        if (!is_dynamic) {
+            return {};
+        }
+        const auto statements = cat("SET sql_mode = '';\n", assignment, step.value, ";\n");
+        if (!step.is_secret) {
+            return run_sql(statements);
+        }
+        // The server's error message would quote the value.
+        const auto done =
+            run_sql(cat(model::query_logs_off, ", long_query_time = 3600;\n", statements));
+        return done ? done : Error{done.error().code, "the server does not accept the value"};
     }
 
     Result<> operator()(const WriteSettings& step) const
     {
-        return host.write(step.path, step.text, false);
+        return write_settings(host, step.path, step.text, step.server_user);
     }
 
     Result<> operator()(const WriteCertificates& step) const
@@ -333,8 +344,8 @@ Outcome prepare_host(
     if (!recorded) {
         return failed(recorded.error());
     }
-    const auto coming = look.has_old_settings ? host.read(situation->settings_path) : std::nullopt;
-    auto outcome = judge(wanted, *situation, preflight, coming.value_or(""));
+    const auto coming = look.has_old_settings ? read_settings(host, situation->settings_path) : "";
+    auto outcome = judge(wanted, *situation, preflight, coming);
     if (const auto done = outcome.exit_status == exit_done ? carry_out(true) : Result<>(); !done) {
         return failed(done.error());
     }

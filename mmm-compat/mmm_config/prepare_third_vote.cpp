@@ -4,11 +4,16 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/host/reported_settings.h"
+#include "lib/tools/adapters/corosync_file.h"
+#include "lib/tools/adapters/mmm_config_file.h"
+#include "lib/tools/model/mmm_files/reduced_description.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/brought_files.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/machine_look.h"
 
-#include <algorithm>
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -81,35 +86,53 @@ vote_steps(const model::MmmConfig& config, const model::ThirdVote& vote, ThisHos
     return steps;
 }
 
-/// A node keeps the password of hacluster, with which pcs logs in to the others.
-std::string without_needless_secrets(std::string_view description, const model::ThirdVote& vote)
+/// An "include" stays as a line of its own.
+model::MmmAssignments lines_of_file(std::string_view text, const std::string& path)
 {
-    const auto is_needless = [&](const std::string& directive) {
-        return model::is_mmm_secret(directive) &&
-               (is_device(vote) || directive != "cluster_password");
-    };
-    std::string text;
-    while (!description.empty()) {
-        const auto end = std::min(description.find('\n'), description.size() - 1) + 1;
-        const auto line = description.substr(0, end);
-        const auto words = split(line, " \t\r\n#"); // an old password may stand in a comment
-        text += !words.empty() && is_needless(words.front()) ? "" : line;
-        description.remove_prefix(end);
-    }
-    return text;
+    config::MmmFileContents contents;
+    config::parse_mmm_config(
+        text,
+        path,
+        [](std::string_view name, const std::string&, int, config::MmmFileContents& into) {
+            auto& line = into.assignments.emplace_back();
+            line.directive = "include";
+            line.value = name;
+        },
+        contents);
+    return std::move(contents.assignments);
+}
+
+/// A node keeps the password of hacluster, with which pcs logs in to the others.
+model::VoteNeeds lasting_needs(const model::ThirdVote& vote)
+{
+    return is_device(vote) ? model::VoteNeeds::nothing : model::VoteNeeds::all_of_a_node;
 }
 
 /// Come last, so that a run that has failed can be repeated with the same file.
 void add_steps_for_secrets(
     const model::ThirdVote& vote, ThisHost& host, std::vector<MachineStep>& steps)
 {
-    for (const auto* path : {"/etc/mmm-ha/cluster.conf", "/etc/mmm-ha/cluster.conf.old"}) {
-        const auto text = host.read(path).value_or("");
-        if (auto kept = without_needless_secrets(text, vote); kept != text) {
+    std::vector<std::string> paths{model::description_path};
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        const auto path = paths[i];
+        const auto text = host.read(path);
+        const auto lines = lines_of_file(text.value_or(""), path);
+        for (const auto& line : lines) {
+            const auto* const ending = line.value.ends_with(".conf") ? "" : ".conf";
+            const auto included = cat(shared_directory, "/", line.value, ending);
+            if (line.directive == "include" && !contains(paths, included)) {
+                paths.push_back(included);
+            }
+        }
+        if (auto kept = model::description_for_vote(lines, lasting_needs(vote));
+            text && kept != text) {
             steps.push_back(
                 {cat("take the passwords that this machine does not need out of ", path),
                  {"install", "--mode=600", "/dev/stdin", path},
                  std::move(kept)});
+        }
+        if (const auto copy = cat(path, ".old"); host.exists(copy)) {
+            steps.push_back({cat("remove ", copy), {"rm", "--force", copy}});
         }
     }
 }
@@ -120,6 +143,20 @@ bool is_third_vote(const model::MmmConfig& config, ThisHost& host)
 {
     const auto vote = model::third_vote_of(config);
     return vote && is_called(host.name(), vote->name);
+}
+
+VoteDescription description_for_third_vote(const Wanted& wanted, ThisHost& host)
+{
+    const auto vote = model::third_vote_of(wanted.config).value_or(model::ThirdVote{});
+    const auto lines = lines_of_file(wanted.shared_text, model::description_path);
+    const auto used =
+        cluster::parse_corosync_file(host.read(corosync_path).value_or("")).quorum_device;
+    const bool is_new_device =
+        is_device(vote) && used != vote.address && !is_called(used, vote.name);
+    return {
+        .to_keep = model::description_for_vote(lines, lasting_needs(vote)),
+        .for_setup = model::description_for_vote(
+            lines, is_new_device ? model::VoteNeeds::cluster_password : lasting_needs(vote))};
 }
 
 Outcome prepare_third_vote(

@@ -13,6 +13,15 @@ namespace mmm::config_tool {
 /// This machine is the description's quorum device or voter.
 bool is_third_vote(const model::MmmConfig& config, ThisHost& host);
 
+/// All that the third vote is ever sent of cluster.conf.
+struct VoteDescription {
+    std::string to_keep;
+    /// For "mmm_config plan" and "host" there. A new quorum device needs cluster_password once.
+    std::string for_setup;
+};
+
+VoteDescription description_for_third_vote(const Wanted& wanted, ThisHost& host);
+
 /// Lets pcs in, and starts corosync-qnetd on a quorum device.
 Outcome prepare_third_vote(
     const model::MmmConfig& config, const HostWish& wish, ThisHost& host, const Confirm& confirm);

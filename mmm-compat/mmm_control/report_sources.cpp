@@ -17,7 +17,9 @@
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/node/read_options.h"
+#include "lib/tools/adapters/mmm_config_file.h"
 #include "lib/tools/model/report/log_hours.h"
+#include "lib/tools/model/report/report_filter.h"
 
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -72,6 +74,17 @@ std::vector<fs::path> files_in(const std::string& directory)
     }
     std::ranges::sort(files);
     return files;
+}
+
+/// Other files in these directories belong to other programs, whose secrets we cannot recognize.
+bool is_configuration_of_cluster(const std::string& name)
+{
+    return !config::is_mmm_log_file(name) &&
+           std::ranges::any_of(
+               split("cluster.conf mmm_common*.conf mmm_mon*.conf mmm_agent*.conf mmm_tools.conf"),
+               [&](const auto& pattern) {
+                   return ::fnmatch(pattern.c_str(), name.c_str(), 0) == 0;
+               });
 }
 
 std::string facts_text(const model::HostFacts& host)
@@ -142,6 +155,7 @@ public:
                 (this->*step)();
             }
         }
+        material_.secrets.merge(filter_.secrets());
         return std::move(material_);
     }
 
@@ -153,7 +167,7 @@ private:
 
     void learn_secrets(const Result<std::string>& configuration)
     {
-        material_.secrets.merge(model::secrets_in(configuration.value_or("")));
+        filter_.learn(configuration.value_or(""));
         // As a server reads them: with their escapes undone.
         for (const auto& group :
              config::parse_option_file(configuration.value_or("")).value_or({})) {
@@ -225,22 +239,36 @@ private:
         add("versions.txt", text);
     }
 
+    /// With the files that it includes.
+    Result<std::string> harmless_part_of(const std::string& name, const std::string& folder)
+    {
+        auto contents = config::read_mmm_config(name, {folder});
+        if (contents.files.empty() && !contents.errors.empty()) {
+            return Error{Errc::bad_on_this_host, contents.errors.front()};
+        }
+        // The messages may quote a line.
+        return cat(
+            filter_.description(std::move(contents.assignments)),
+            contents.errors.empty() ? ""
+                                    : "# Invalid lines are left out; see \"mmm_config check\".\n");
+    }
+
     void add_configuration()
     {
         // The status section adds the history of actions, by which crm_simulate decides as the
         // cluster did.
         auto cib = output_of({"cibadmin", "--query"});
         cib = cib ? cib : end_of_file("/var/lib/pacemaker/cib/cib.xml");
-        learn_secrets(cib);
-        add("cib.xml", std::move(cib));
-        add("corosync.conf", end_of_file("/etc/corosync/corosync.conf"));
+        add("cib.xml", cib ? Result<std::string>(filter_.cib(*cib)) : cib);
+        const auto corosync = end_of_file("/etc/corosync/corosync.conf");
+        add("corosync.conf",
+            corosync ? Result<std::string>(filter_.corosync_file(*corosync)) : corosync);
         for (const auto* folder : {"/etc/mmm-ha", "/etc/mysql-mmm"}) {
             for (const auto& path : files_in(folder)) {
-                auto text = end_of_file(path);
-                learn_secrets(text);
-                if (path.extension() == ".conf") { // the others are there for their passwords
-                    add(cat(path.parent_path().filename().string(), "-", path.filename().string()),
-                        std::move(text));
+                learn_secrets(end_of_file(path));
+                if (const auto name = path.filename().string(); is_configuration_of_cluster(name)) {
+                    add(cat(path.parent_path().filename().string(), "-", name),
+                        harmless_part_of(name, folder));
                 }
             }
         }
@@ -260,11 +288,7 @@ private:
         }
         const auto options =
             mysql::read_server_options(settings_.binary, settings_.config, further);
-        std::string text;
-        for (const auto& [name, value] : model::by_name(options.value_or({}))) {
-            text += cat(name, " = ", value, "\n");
-        }
-        learn_secrets(text);
+        const auto text = filter_.server_options(model::by_name(options.value_or({})));
         add("server-options.txt", options ? Result<std::string>(text) : options.error());
         error_logs_ = model::error_log_files(
             options.value_or(model::list_options({}, further)),
@@ -333,8 +357,11 @@ private:
 
     void add_logs()
     {
-        add("log-pacemaker.txt", last_hours_in("/var/log/pacemaker/pacemaker.log"));
-        add("log-corosync.txt", last_hours_in("/var/log/corosync/corosync.log"));
+        for (const auto* program : {"pacemaker", "corosync"}) {
+            const auto text = last_hours_in(cat("/var/log/", program, "/", program, ".log"));
+            add(cat("log-", program, ".txt"),
+                text ? Result<std::string>(model::log_without_cib_values(*text)) : text);
+        }
         for (const auto& path : files_in("/var/log/mmm-ha")) {
             if (path.extension() == ".log") {
                 add_server_log(cat("log-mmm-ha-", path.stem().string(), ".txt"), path);
@@ -357,7 +384,9 @@ private:
             auto argv = journal;
             argv.append_range(filter);
             const auto text = output_of(std::move(argv));
-            return text ? Result<std::string>(model::journal_without_server(*text)) : text;
+            return text ? Result<std::string>(
+                              model::log_without_cib_values(model::journal_without_server(*text)))
+                        : text;
         };
         add("journal-cluster.txt",
             journal_of({"--unit=pacemaker", "--unit=corosync*", "--unit=sbd", "--unit=mmm-*"}));
@@ -370,6 +399,7 @@ private:
     mysql::Settings settings_;
     std::vector<std::string> hosts_;
     std::vector<std::string> error_logs_;
+    model::ReportFilter filter_;
     ReportMaterial material_;
 };
 

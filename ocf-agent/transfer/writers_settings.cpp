@@ -11,6 +11,7 @@
 #include "lib/node/read_options.h"
 #include "lib/tools/copies/own_database.h"
 #include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/settings_files.h"
 #include "lib/tools/setup/site_settings.h"
 
 namespace mmm::transfer {
@@ -53,8 +54,8 @@ Result<> take_writers_settings(const Order& order)
     RealHost host;
     const auto installation = joins->empty() ? Error{} : find_installation(host);
     const auto path = installation ? find_settings_path(host, *installation) : installation.error();
-    const auto text = path ? host.read(*path) : std::nullopt;
-    if (!text) {
+    const auto text = path ? read_settings(host, *path) : "";
+    if (text.empty()) {
         return {};
     }
     const auto cluster = copies::read_this_host(database.resource, deadline);
@@ -67,7 +68,7 @@ Result<> take_writers_settings(const Order& order)
         return Error(theirs.error()).during(cat("could not read the settings of ", writer));
     }
     RETURN_IF_ERROR(own);
-    auto site = site_settings_in(*text);
+    auto site = site_settings_in(text);
     const auto before = site.kept;
     site.keep(lines_like_writer(
         *theirs,
@@ -77,7 +78,7 @@ Result<> take_writers_settings(const Order& order)
         return {};
     }
     log::notice(cat("this host takes over settings of ", writer, "; see ", *path));
-    return host.write(*path, with_site_settings(*text, site), false);
+    return write_settings(host, *path, with_site_settings(text, site), database.user);
 }
 
 } // namespace mmm::transfer

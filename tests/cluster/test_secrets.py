@@ -10,30 +10,12 @@ import time
 import unittest
 
 from support.cluster import NODES, PROGRAM, REPOSITORY, ClusterTest, lab
+from support.scans import Scan
 
 LABS = os.environ.get("MMM_LAB_DIR") or "/var/tmp/mmm-lab"
-SCAN = os.path.join(REPOSITORY, "tests", "support", "node_scan.py")
 FILE = "/etc/mmm-ha/credentials.cnf"
 WRONG = "Wr0ng-S3cret-of-nobody"  # a password that does not work is none to be shown, too
 PLANTED = "Planted-S3cret"  # shows that the scan finds what there is
-
-
-class Scan:
-    """Looks for the texts in a node from now on; they are told on standard input, not on the command line."""
-
-    def __init__(self, node, texts):
-        with open(SCAN, encoding="utf-8") as file:
-            script = file.read()
-        self._process = subprocess.Popen([PROGRAM, "exec", node, "--", "/usr/bin/python3", "-c", script], text=True,
-                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        self._process.stdin.write(json.dumps(texts) + "\n")
-        self._process.stdin.flush()
-        if self._process.stdout.readline() != "looking\n":
-            raise AssertionError(f"no scan in {node}")
-
-    def places(self):
-        told, _ = self._process.communicate(timeout=120)
-        return json.loads(told)
 
 
 class Passwords(ClusterTest):

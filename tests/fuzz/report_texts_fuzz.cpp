@@ -7,6 +7,7 @@
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/report/log_hours.h"
 #include "lib/tools/model/report/redaction.h"
+#include "lib/tools/model/report/report_filter.h"
 #include "tests/fuzz/fuzz_input.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -19,6 +20,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         model::without_secrets(cat(first, secret, second), {secret}).find(secret) ==
         std::string::npos);
     static_cast<void>(model::without_secrets(second, model::secrets_in(first)));
+    model::ReportFilter filter;
+    filter.learn(first);
+    static_cast<void>(filter.cib(text));
+    static_cast<void>(filter.corosync_file(text));
+    static_cast<void>(
+        model::without_secrets(model::log_without_cib_values(second), filter.secrets()));
     fuzz::require(text.ends_with(model::last_hours_of(text, {1763719300, 3600, 3600})));
     const auto options = model::by_name(model::list_options(first));
     const auto waiting =

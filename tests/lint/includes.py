@@ -59,7 +59,7 @@ ROOMS = {
         "copies": set(),
         "configuration": set(),
         "mmm_files": set(),
-        "report": set(),
+        "report": {"mmm_files"},
         "stranded": set(),
         "compare": {"stranded"},
         "control": {"copies"},

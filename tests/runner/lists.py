@@ -60,6 +60,7 @@ WRITERS_FAULTS = tuple(f"faults/{name}.mariadb-11.8" for name in (
 ONLY_IN_CI = (
     "cluster/test_second_site.OnMariadb.*",
     "cluster/test_leave.AHealthyCluster.*",
+    "cluster/test_planted_secrets.WithAVoter.*",
     # With the programs of this machine. Their mmm_broker finds no library there, so the agents call Pacemaker's tools.
     "systems/test_debian_13.OnDebian13.test_status_foretells_a_failover",
 )

@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
+#include "lib/model/server/secret_settings.h"
 #include "lib/model/server/shown_value.h"
 #include "lib/model/server/variable_table.h"
 
@@ -71,16 +72,9 @@ std::vector<std::string> options_named_in(std::string_view option_file)
     return names;
 }
 
-bool is_secret_setting(const std::string& name)
-{
-    return std::ranges::any_of(
-        std::array{"password", "pwd", "auth", "token", "filekey"},
-        [&](const char* ending) { return name.ends_with(ending); });
-}
-
 std::string value_for_display(const std::string& name, std::string_view value)
 {
-    return is_secret_setting(name) ? "(secret)" : cat("\"", printable(value), "\"");
+    return is_harmless_setting(name, value) ? cat("\"", printable(value), "\"") : "(secret)";
 }
 
 std::string_view origin_of(const RunningSettings& running, const std::string& name)
@@ -233,7 +227,8 @@ digests_in_force(const ServerOptions& variables, const ServerOptions& in_files)
     for (const auto& [name, value] : variables) {
         const auto option = options.find(main_name(name));
         if (option != options.end() && is_in_force(option->second, value) &&
-            !is_secret_setting(name) && !is_set_by_cluster(name)) {
+            (!has_secret_name(name) || is_harmless_setting(name, value)) &&
+            !is_set_by_cluster(name)) {
             digests.push_back(digest_of(cat(name, "=", value)));
         }
     }

@@ -8,6 +8,8 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/setup/host_plan.h"
 
+#include <algorithm>
+
 namespace mmm::config_tool {
 
 std::string FileDigests::of(const std::string& name) const
@@ -53,14 +55,40 @@ HostFiles look_at_files(const model::MmmConfig& config, ThisHost& host)
             shared_directory,
             " -type f ! -name *.old ! -name *.pem ! -name *~ ! -name .* ! -name *.dpkg-* ! -name "
             "*.rpm* -exec sha256sum --zero {} +")));
+    files.present = parse_checksums(listed.value_or(""));
+    std::erase_if(files.present.by_name, [&](const auto& file) {
+        return contains(own, cat(shared_directory, "/", file.first));
+    });
+    return files;
+}
+
+FileDigests parse_checksums(std::string_view listing)
+{
+    FileDigests digests;
     const auto prefix = cat("  ", shared_directory, "/");
-    for (const auto& line : split(listed.value_or(""), {"\0", 1})) {
-        const auto at = line.find(prefix);
-        if (at != std::string::npos && !contains(own, line.substr(at + 2))) {
-            files.present.by_name[line.substr(at + prefix.size())] = line.substr(0, at);
+    for (const auto& line : split(listing, {"\0", 1})) {
+        if (const auto at = line.find(prefix); at != std::string::npos) {
+            digests.by_name[line.substr(at + prefix.size())] = line.substr(0, at);
         }
     }
-    return files;
+    return digests;
+}
+
+std::vector<std::string> files_to_delete(const FileDigests& own, const FileDigests& removed)
+{
+    constexpr std::string_view old = ".old";
+    std::vector<std::string> names;
+    for (const auto& [name, digest] : removed.by_name) {
+        const bool has_passwords = std::ranges::any_of(
+            split(files_with_passwords), [&](const auto& file) { return name.contains(file); });
+        const auto original = name.substr(0, name.size() - (name.ends_with(old) ? old.size() : 0));
+        const bool is_shared =
+            own.by_name.contains(original) && own.of(original) == removed.of(original);
+        if (has_passwords || is_shared) {
+            names.push_back(name);
+        }
+    }
+    return names;
 }
 
 FilePlan plan_files(const FileDigests& own, const HostFiles& other)

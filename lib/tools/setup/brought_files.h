@@ -16,6 +16,10 @@ namespace mmm::config_tool {
 
 constexpr const char* shared_directory = "/etc/mmm-ha";
 
+/// They use these files. A machine that joins gets those that this host has enabled.
+constexpr std::string_view units_of_a_host =
+    "mmm-archive-logs.timer mmm-metrics.timer mmm-metrics-listener mmm-agentx mmm-alert mmm-health";
+
 struct FileDigests {
     std::map<std::string, std::string> by_name = {}; ///< relative to shared_directory
     /// Of a record: grows with each "apply" that brings something new.
@@ -43,5 +47,16 @@ struct FilePlan {
 
 /// Pure.
 FilePlan plan_files(const FileDigests& own, const HostFiles& other);
+
+/// Parses the output of "sha256sum --zero" for files below shared_directory. Pure.
+FileDigests parse_checksums(std::string_view listing);
+
+/// mmm-ha's own files that hold passwords.
+constexpr std::string_view files_with_passwords =
+    "cluster.conf credentials.cnf monitor.cnf alert.cnf client.cnf drill.cnf grants.sql";
+
+/// Which of its files a host loses when it is removed: files_with_passwords and all their copies,
+/// and the site's files that this host has too. Any other may be the only key of a backup. Pure.
+std::vector<std::string> files_to_delete(const FileDigests& own, const FileDigests& removed);
 
 } // namespace mmm::config_tool

@@ -7,6 +7,7 @@
 #include "lib/config/data_homes.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/server/data_directory.h"
+#include "lib/model/server/secret_settings.h"
 #include "lib/model/server/shown_value.h"
 #include "lib/tools/setup/server_places.h"
 #include "lib/tools/setup/site_settings.h"
@@ -26,6 +27,8 @@ struct DescribedSetting {
     std::string running_value;
     bool is_new = false; ///< to the option file
     bool is_in_force = false;
+
+    [[nodiscard]] bool is_secret() const { return !model::is_harmless_setting(name, entry.value); }
 };
 
 std::vector<DescribedSetting>
@@ -75,23 +78,29 @@ std::string objection_to(const DescribedSetting& setting, const HostSituation& s
     return {};
 }
 
-/// With "loose_" in front the program would pass over a wrong value too.
-std::vector<std::string> trial_command(
+/// Has the server's program read the settings, from its standard input because every user can see a
+/// command line. It runs as nobody, since even for its help it creates a keyring that is missing.
+/// The unassigned group keeps nobody's other processes from inspecting it.
+Result<> try_with_program(
+    ThisHost& host,
     const std::string& program,
     const model::ServerSeries& series,
     const std::vector<DescribedSetting>& settings)
 {
-    std::vector<std::string> argv;
+    std::string options = "[mysqld]\n";
     for (const auto& each : settings) {
+        // With "loose_" in front the program would ignore a wrong value too.
         const auto option = each.variable.empty() ? each.option : each.name;
-        argv.push_back(cat("--", option, "=", each.entry.value));
+        options += cat(option_line(option, each.entry.value), "\n");
     }
-    if (series.has(model::Capability::data_dictionary)) {
-        argv.emplace_back("--validate-config");
-    } else {
-        argv.insert(argv.end(), {"--help", "--verbose"});
-    }
-    return model::command_without_files(program, argv);
+    auto argv = split("/usr/bin/setpriv --reuid=65534 --regid=65533 --clear-groups");
+    argv.insert(argv.end(), {program, "--defaults-file=/dev/stdin"});
+    argv.append_range(split(
+        series.has(model::Capability::data_dictionary)
+            ? "--persisted-globals-load=OFF --validate-config"
+            : "--help --verbose"));
+    RETURN_IF_ERROR(host.run(argv, options));
+    return {};
 }
 
 } // namespace
@@ -130,7 +139,7 @@ Result<> try_described_settings(
             cat("the server cannot have ",
                 setting.option,
                 " = ",
-                model::shown(setting.entry.value),
+                setting.is_secret() ? "(secret)" : model::shown(setting.entry.value),
                 setting.entry.place.to_text(),
                 ": ",
                 why,
@@ -143,19 +152,19 @@ Result<> try_described_settings(
     }
     const auto program = program_of(*config.host(situation.name));
     if (std::ranges::none_of(settings, &DescribedSetting::is_new) ||
-        host.run(trial_command(program, situation.series, settings))) {
+        try_with_program(host, program, situation.series, settings)) {
         return {};
     }
     // The first setting with which it fails is the cause, alone or beside an earlier one.
     std::vector<DescribedSetting> tried;
-    RETURN_IF_ERROR(host.run(trial_command(program, situation.series, tried)));
+    RETURN_IF_ERROR(try_with_program(host, program, situation.series, tried));
     for (const auto& each : settings) {
         tried.push_back(each);
-        if (host.run(trial_command(program, situation.series, tried))) {
+        if (try_with_program(host, program, situation.series, tried)) {
             continue;
         }
         tried.back().entry.value = each.running_value;
-        if (each.variable.empty() || host.run(trial_command(program, situation.series, tried))) {
+        if (each.variable.empty() || try_with_program(host, program, situation.series, tried)) {
             return refusal(
                 each,
                 cat(situation.series.to_text(),
@@ -183,7 +192,9 @@ variables_to_set(const model::MmmConfig& config, const HostSituation& situation)
                                number.find_first_not_of("0123456789.") == std::string::npos;
         const bool is_digit = each.entry.value == "0" || each.entry.value == "1";
         steps.push_back(
-            {each.variable, is_number || is_digit ? number : model::sql_string(each.entry.value)});
+            {each.variable,
+             is_number || is_digit ? number : model::sql_string(each.entry.value),
+             each.is_secret()});
     }
     return steps;
 }

@@ -14,6 +14,7 @@
 #include "lib/tools/setup/described_settings.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/server_in_use.h"
+#include "lib/tools/setup/settings_files.h"
 #include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
@@ -392,13 +393,16 @@ Result<> add_setting_steps(
     settings = waits ? interim_settings(settings, situation.settings) : settings;
     const auto& option_file = situation.option_file_without_settings;
     const auto reason = waits ? reason_to_restart(situation.survey, place) : "";
-    const bool has_news =
-        situation.settings != settings || !option_file.empty() || situation.certificates.is_new;
+    const bool differs = split_settings(situation.settings) != split_settings(settings);
+    const bool has_news = differs || !option_file.empty() || situation.certificates.is_new;
     const bool restarts = waits ? !reason.empty() : has_news && !situation.unit.empty();
     // Before the file, which must not get a value that the server refuses.
     std::ranges::copy(variables_to_set(config, situation), std::back_inserter(steps));
-    if (situation.settings != settings) {
-        steps.emplace_back(WriteSettings{situation.settings_path, settings, !restarts});
+    if (differs || situation.exposes_secret) {
+        const auto& host = *config.host(situation.name);
+        const auto user = host.given("mysql_user") ? host.text("mysql_user") : "mysql";
+        steps.emplace_back(
+            WriteSettings{situation.settings_path, settings, differs && !restarts, user});
         if (!restarts && would_keep_log_for_ever(situation.series, place)) {
             steps.emplace_back(LetLogExpire{});
         }
@@ -460,7 +464,12 @@ struct Description {
 
     std::string operator()(const SetVariable& step) const
     {
-        return cat("set ", step.name, " = ", step.value, ", if that needs no restart");
+        return cat(
+            "set ",
+            step.name,
+            " = ",
+            step.is_secret ? "(secret)" : step.value,
+            ", if that needs no restart");
     }
 
     std::string operator()(const LoadClone&) const
@@ -478,6 +487,9 @@ struct Description {
         return cat(
             "write the server's settings into ",
             step.path,
+            split_settings(step.text).for_server.empty()
+                ? ""
+                : cat(", and those that may be secrets into ", secret_settings_path),
             step.restarted_by_cluster ? "; they take effect when the cluster has restarted the "
                                         "server (mmm_control restart)"
                                       : "");

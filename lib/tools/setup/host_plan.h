@@ -86,6 +86,7 @@ struct HostSituation {
     std::string monitor_file = {};
     /// The users of the running cluster, whose passwords stay until "apply" has changed the users.
     std::vector<std::string> running_users = {};
+    bool exposes_secret = false; ///< every user can read a secret of `settings`
 
     /// The server keeps its role and its unit until "mmm_config apply".
     [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
@@ -121,6 +122,7 @@ struct ChangeRunningServer {
 struct SetVariable {
     std::string name;
     std::string value; ///< in SQL
+    bool is_secret = false;
 };
 
 struct LoadClone {
@@ -136,6 +138,7 @@ struct WriteSettings {
     std::string path;
     std::string text;
     bool restarted_by_cluster = false; ///< nobody restarts the server now
+    std::string server_user = {};
 };
 
 struct WritePasswords {

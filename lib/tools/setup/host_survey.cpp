@@ -19,6 +19,7 @@
 #include "lib/tools/setup/machine_look.h"
 #include "lib/tools/setup/running_server.h"
 #include "lib/tools/setup/server_places.h"
+#include "lib/tools/setup/settings_files.h"
 #include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
@@ -327,7 +328,12 @@ private:
         const auto path = find_settings_path(host_, installation_);
         RETURN_IF_ERROR(path);
         situation_.settings_path = *path;
-        situation_.settings = host_.read(situation_.settings_path).value_or("");
+        situation_.settings = read_settings(host_, *path);
+        situation_.exposes_secret = exposes_secret(host_, *path);
+        if (const auto copy = cat(*path, ".old"); exposes_secret(host_, copy)) {
+            situation_.machine_steps.push_back(
+                {cat("make ", copy, " readable by root only"), {"chmod", "600", copy}});
+        }
         const auto option_file = option_file_of(*config_.host(situation_.name));
         if (const auto options = host_.read(option_file);
             options && !includes_settings(*options, situation_.settings_path) &&

@@ -54,7 +54,7 @@ Result<> RealHost::write(const std::string& path, std::string_view text, bool is
     constexpr mode_t for_all = 0644;
     const auto mode = is_secret ? for_owner : for_all;
     if (const auto replaced = read(path)) {
-        RETURN_IF_ERROR(replace_file(cat(path, ".old"), *replaced, mode, Lasting::durable));
+        RETURN_IF_ERROR(replace_file(cat(path, ".old"), *replaced, for_owner, Lasting::durable));
     }
     make_directory_of(path);
     return replace_file(path, text, mode, Lasting::durable);

@@ -31,7 +31,7 @@ public:
     /// Nothing when there is no such file, or none that can be read.
     [[nodiscard]] virtual std::optional<std::string> read(const std::string& path) = 0;
 
-    /// Replaces the file at once; what it replaces is kept as PATH.old.
+    /// Replaces the file at once; what it replaces is kept as PATH.old, for root only.
     [[nodiscard]] virtual Result<>
     write(const std::string& path, std::string_view text, bool is_secret) = 0;
 

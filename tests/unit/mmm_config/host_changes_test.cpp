@@ -59,7 +59,7 @@ TEST_F(AChangedDescription, AddsAHostThatRunsNothingBeforeItHasData)
         ElementsAre(
             HasSubstr("pcs host auth"),
             HasSubstr("cibadmin --create"),
-            "pcs cluster node add slave2 addr=192.168.0.68",
+            "pcs cluster node add slave2 addr=192.168.0.68 --no-watchdog-validation",
             HasSubstr("cluster start"),
             HasSubstr("cluster enable"),
             HasSubstr("standby"),
@@ -122,6 +122,19 @@ TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)
     hosts.masters.erase(hosts.masters.begin());
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("M1 is the writer")));
     EXPECT_THAT(plan().next, Not(IsEmpty()));
+}
+
+TEST_F(AChangedDescription, DeletesTheSecretsOfAHostThatLeavesAlsoAfterAnInterruption)
+{
+    const auto is_slave1 = testing::Field(&model::NamedNode::address, "192.168.0.67");
+    EXPECT_THAT(plan().leaving, IsEmpty());
+    hosts.slaves.clear();
+    EXPECT_THAT(plan().leaving, ElementsAre(is_slave1));
+    std::erase_if(now.view.status.nodes, [](const auto& node) { return node.name == "slave1"; });
+    EXPECT_THAT(plan().leaving, ElementsAre(is_slave1));
+    EXPECT_FALSE(plan().empty());
+    hosts.slaves = {{"renamed", "192.168.0.67"}};
+    EXPECT_THAT(plan().leaving, IsEmpty());
 }
 
 TEST_F(AChangedDescription, RestartsHostByHostForAParameterThatCannotBeReloaded)

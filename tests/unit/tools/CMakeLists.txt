@@ -29,6 +29,7 @@ mmm_unit_test(model_copies_test
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_chores_test
     SOURCES model/compare/comparison_test.cpp model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp
+    ALONE model/report/report_filter_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_monitoring_test
     SOURCES model/monitoring/alert_event_test.cpp model/monitoring/metric_text_test.cpp

@@ -99,18 +99,16 @@ void replace_all(std::string& text, std::string_view part, std::string_view by, 
     text = out.append(text, done);
 }
 
-std::string from_xml(std::string_view value)
+/// The path and the query of a URL are often its password.
+std::string without_url_paths(std::string line)
 {
-    std::string text(value);
-    for (const auto& [entity, letter] :
-         {std::pair{"&lt;", "<"},
-          {"&gt;", ">"},
-          {"&quot;", "\""},
-          {"&apos;", "'"},
-          {"&amp;", "&"}}) {
-        replace_all(text, entity, letter, false);
+    for (auto at = line.find("://"); at != nowhere; at = line.find("://", at + 1)) {
+        const auto end = std::min(line.find_first_of(" \t\"'<>", at), line.size());
+        if (const auto path = line.find_first_of("/?", at + 3); path < end - 1) {
+            line.replace(path + 1, end - path - 1, removed_secret);
+        }
     }
-    return text;
+    return line;
 }
 
 std::string line_without_secrets(std::string_view line)
@@ -129,6 +127,20 @@ std::string line_without_secrets(std::string_view line)
 }
 
 } // namespace
+
+std::string from_xml(std::string_view value)
+{
+    std::string text(value);
+    for (const auto& [entity, letter] :
+         {std::pair{"&lt;", "<"},
+          {"&gt;", ">"},
+          {"&quot;", "\""},
+          {"&apos;", "'"},
+          {"&amp;", "&"}}) {
+        replace_all(text, entity, letter, false);
+    }
+    return text;
+}
 
 Secrets secrets_in(std::string_view configuration)
 {
@@ -161,7 +173,8 @@ std::string without_secrets(std::string_view text, const Secrets& known)
     std::string out;
     while (!text.empty()) {
         const auto end = std::min(text.find('\n'), text.size());
-        out += cat(line_without_secrets(text.substr(0, end)), text.substr(end, 1));
+        out +=
+            cat(without_url_paths(line_without_secrets(text.substr(0, end))), text.substr(end, 1));
         text.remove_prefix(std::min(end + 1, text.size()));
     }
     // One may be a part of another. A very short one is a part of many words.
@@ -169,7 +182,7 @@ std::string without_secrets(std::string_view text, const Secrets& known)
     std::vector<std::string_view> secrets(known.begin(), known.end());
     std::ranges::sort(secrets, [](auto one, auto other) { return one.size() > other.size(); });
     for (const auto secret : secrets) {
-        if (!secret.empty()) {
+        if (!secret.empty() && out.contains(secret)) {
             replace_all(out, secret, removed_secret, secret.size() < shortest_in_words);
         }
     }

@@ -13,6 +13,9 @@ constexpr std::string_view removed_secret = "[removed]";
 
 using Secrets = std::set<std::string>;
 
+/// Undoes the escapes in the value of an XML attribute.
+std::string from_xml(std::string_view value);
+
 /// The values that a configuration gives to names like "password": of an option file, a file of
 /// MySQL-MMM, the CIB, or a server's options with one on each line.
 Secrets secrets_in(std::string_view configuration);

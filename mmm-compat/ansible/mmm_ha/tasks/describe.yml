@@ -30,7 +30,8 @@
   vars:
     mmm_ha_whole_text: "{{ mmm_ha_cluster_conf or hostvars[mmm_ha_first].mmm_ha_drafted.content | b64decode }}"
     mmm_ha_text: >-
-      {{ mmm_ha_whole_text if inventory_hostname in mmm_ha_hosts else mmm_ha_whole_text | regex_replace(mmm_ha_database_secrets, '') }}
+      {{ mmm_ha_whole_text if inventory_hostname in mmm_ha_hosts
+         else mmm_ha_whole_text | regex_replace(mmm_ha_database_secrets, '') | regex_replace(mmm_ha_trailing_comments, mmm_ha_first_group) }}
   block:
     - name: Write cluster.conf
       ansible.builtin.copy:

@@ -11,7 +11,11 @@ mmm_ha_draft: /run/mmm-ha-ansible
 mmm_ha_mode: "--json {{ '--dry-run' if ansible_check_mode else '--yes' }}"
 mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode or inventory_hostname not in mmm_ha_hosts else '/etc/mmm-ha' }}"
 mmm_ha_plan: "{{ hostvars[mmm_ha_first].mmm_ha_planned.stdout | default('{\"take_over\": false}') | from_json }}"
-mmm_ha_database_secrets: '(?m)^[ \t#]*((agent|replication|monitor|tools)_password|tls_secret)\b.*\n?'
+# What the third vote is not sent: <server> sections, all secrets but cluster_password, commands, and comments.
+mmm_ha_database_secrets: >-
+  (?im)^[ \t]*<[ \t]*server\b[^>/]*>(?s:.*?)(^[ \t]*</.*\n?|\Z)|^[ \t]*(?!cluster_password\b)\w+_(password|secret|parameters|command|cmd|opts)\b.*\n?|^[ \t]*#.*\n?
+mmm_ha_trailing_comments: '(?im)^(?![ \t]*cluster_password\b)(.*?)[ \t]#.*'
+mmm_ha_first_group: '\1'
 # A quorum device sends no alerts, and so gets no secrets of their recipients.
 mmm_ha_is_node: >-
   {{ inventory_hostname in mmm_ha_hosts or 'the quorum device:' not in (mmm_ha_host.stdout | default('')) }}
