@@ -17,10 +17,13 @@ AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 CERTIFICATE = "/etc/mysql/mmm-ha/server.pem"
 CONF = f"{DESCRIPTION}*"
 SETTINGS = (CONF, "/etc/mysql/mmm-ha/secrets.cnf", "/etc/mysql/*/zz-mmm.cnf.old")
+# A server quotes an option that it does not know in its error log, which other users cannot read.
+UNKNOWN_SETTINGS = (*SETTINGS, "/var/log/mmm-ha/mysql-mysql.log", "/var/log/mysql/error.log")
 CIB = ("/var/lib/pacemaker/*", "/var/log/pacemaker/*")
 # The name of a marker: where a database host may have it.
 PLACES = {
-    "comment": (CONF,), "filekey": SETTINGS, "statement": SETTINGS, "plugin": SETTINGS, "own": SETTINGS,
+    "comment": (CONF,), "filekey": UNKNOWN_SETTINGS, "plugin": UNKNOWN_SETTINGS,
+    "statement": SETTINGS, "own": SETTINGS,
     "hook": ("/etc/mmm-ha/alert.cnf",), "community": ("/etc/mmm-ha/alert.cnf",), "command": ("/etc/mmm-ha/backup.cnf",),
     "store": ("/etc/mmm-ha/rclone.conf",), "key": ("/etc/mmm-ha/backup.key",), "drill": ("/etc/mmm-ha/drill.cnf",),
     "option": ("/etc/mysql/*/y-site.cnf",), "device": CIB, "former": CIB, "description": CIB,

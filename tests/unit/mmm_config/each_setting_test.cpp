@@ -211,7 +211,7 @@ TEST_F(AChangedSetting, OfAVoterNeedsAChangeOfTheNodes)
     ASSERT_EQ(apply_with("voter arbiter=192.168.0.60").exit_status, exit_done);
     expect_answer(
         "voter arbiter=192.168.0.61",
-        "pcs cluster node add arbiter addr=192.168.0.61 --start --enable --no-watchdog-validation");
+        "pcs cluster node add arbiter addr=192.168.0.61 --no-watchdog-validation");
     expect_answer("", "pcs cluster node remove arbiter");
 }
 

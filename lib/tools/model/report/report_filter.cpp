@@ -76,7 +76,7 @@ std::string attribute_of(std::string_view tag, std::string_view name)
 
 std::vector<std::string> words_in_value(std::string_view value)
 {
-    return split(value, " \t\"'=:;,@&?()");
+    return split(value, cat(" \t\"'=:;,@&?()", value.contains("://") ? "/" : ""));
 }
 
 /// Replacing a short text, a path, an option or an ordinary word everywhere would ruin the logs.
