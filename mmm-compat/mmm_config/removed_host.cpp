@@ -88,6 +88,7 @@ delete_files(const std::string& name, const model::MmmConfig& config, HostShell&
     }
     RETURN_IF_ERROR(shell.demand(name, command));
     std::vector<std::string> kept;
+    kept.reserve(files.by_name.size());
     for (const auto& [file, digest] : files.by_name) {
         kept.push_back(file);
     }

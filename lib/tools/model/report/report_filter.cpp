@@ -86,9 +86,9 @@ bool is_distinctive(std::string_view text)
     constexpr std::size_t longest_ordinary_word = 11;
     const bool is_ordinary = text.size() <= longest_ordinary_word &&
                              text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_-") == not_found;
-    return text.size() >= shortest && !is_ordinary &&
-           !((text.starts_with('/') || text.starts_with("--")) && !text.contains('=') &&
-             !text.contains(' '));
+    const bool is_path_or_option = (text.starts_with('/') || text.starts_with("--")) &&
+                                   !text.contains('=') && !text.contains(' ');
+    return text.size() >= shortest && !is_ordinary && !is_path_or_option;
 }
 
 /// Where a line of Pacemaker's log begins to show a value that is not known to be harmless.
