@@ -398,6 +398,16 @@ Outcome list(const BackupContext& context)
     return outcome;
 }
 
+/// Records that this site wants an archive, so that monitoring misses one that never works.
+Result<> note_archiving(const std::string& database)
+{
+    return config::read_backup_times(database).archiving_since
+               ? Result<>()
+               : config::change_backup_times(database, [](model::BackupTimes& times) {
+                     times.archiving_since = wall_clock();
+                 });
+}
+
 Outcome carry_out(const BackupContext& context)
 {
     switch (context.command.task) {
@@ -433,11 +443,16 @@ run_backup(const BackupCommand& command, const copies::Tell& tell, const copies:
                 " mmm_backup ...), with a directory that both hosts have")},
             .exit_status = exit_not_here};
     }
+    const auto noted =
+        command.task == Task::archive ? note_archiving(host->roles.database) : Result<>();
     const auto file = copies::read_mmm_tools_file(command.tools_file, host->name);
     const auto settings =
         copies::read_backup_settings(command.settings, command.directory, file.backup_directory);
     auto outcome = settings ? carry_out({command, *host, copies::Store(*settings, stopped), tell})
                             : failed(settings.error());
+    if (!noted) {
+        outcome.messages.push_back(cat("warning: ", noted.error().message));
+    }
     for (const auto& warning : file.warnings) {
         outcome.messages.push_back(cat("warning: ", warning));
     }

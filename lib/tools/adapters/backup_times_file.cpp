@@ -16,11 +16,12 @@ namespace {
 
 using BackupTime = std::optional<std::int64_t> model::BackupTimes::*;
 
-constexpr std::array<std::pair<const char*, BackupTime>, 4> backup_time_names{{
+constexpr std::array<std::pair<const char*, BackupTime>, 5> backup_time_names{{
     {"backed_up_at", &model::BackupTimes::backed_up_at},
     {"verified_at", &model::BackupTimes::verified_at},
     {"restorable_until", &model::BackupTimes::restorable_until},
     {"chain_checked_at", &model::BackupTimes::chain_checked_at},
+    {"archiving_since", &model::BackupTimes::archiving_since},
 }};
 
 } // namespace

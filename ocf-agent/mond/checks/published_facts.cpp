@@ -108,8 +108,21 @@ Result<model::Checked> report_backups(const ocf::Call& call)
         known.hear_of(model::KnownBackups::parse(text), wall_clock());
     }
     // One backup by hand does not mean that more are to come.
-    auto groups = config::parse_option_file(read_whole_file("/etc/mmm-ha/backup.cnf")).value_or({});
-    if (groups.contains("backup")) {
+    const std::string file = "/etc/mmm-ha/backup.cnf";
+    const auto parsed = config::parse_option_file(read_whole_file(file));
+    auto groups = parsed.value_or({});
+    // With a malformed file every backup fails, so the usual limits apply.
+    if (!parsed || !groups.empty()) {
+        known.backups_since = last_change_of(file) / 1000;
+        // A site that has neither tried to archive nor set a limit has chosen to do without.
+        known.archiving_since = number_of(own, "archiving_since");
+        if (known.archiving_since == 0 && groups["backup"].contains("max_archive_age")) {
+            known.archiving_since = known.backups_since;
+        }
+        // Editing the file must not restart the clock.
+        auto earlier = model::KnownBackups::parse(model::value_of(*told, call.environment.node));
+        earlier.archiving_since = known.archiving_since == 0 ? 0 : earlier.archiving_since;
+        known.take_earlier_setup(earlier);
         const auto limit = [&](const char* setting, const char* usual) {
             const auto& text = groups["backup"].try_emplace(setting, usual).first->second;
             return model::parse_age_limit(model::parse_age_limit(text) < 0 ? usual : text);

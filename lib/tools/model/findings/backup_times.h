@@ -15,6 +15,8 @@ struct BackupTimes {
     std::optional<std::int64_t> restorable_until;
     /// When this host last made sure that the archive leads on from a backup.
     std::optional<std::int64_t> chain_checked_at;
+    /// When "mmm_backup --archive-logs" first ran on this host, with or without success.
+    std::optional<std::int64_t> archiving_since;
 };
 
 } // namespace mmm::model

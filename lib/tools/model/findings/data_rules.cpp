@@ -202,21 +202,24 @@ void check_backups(Review& at)
 void check_age_of_backups(Review& at)
 {
     const auto known = at.seen.cluster_backups();
-    const auto is_late = [&](std::int64_t time, std::int64_t limit) {
-        return time > 0 && limit > 0 && at.seen.taken_at - time > limit;
-    };
-    if (is_late(known.backed_up_at, known.max_backup_age)) {
+    if (known.is_backup_late(at.seen.taken_at)) {
         at.add(
             {"backup",
-             cat("the last good backup is of ", at.local_time(known.backed_up_at)),
+             known.backed_up_at > 0
+                 ? cat("the last good backup is of ", at.local_time(known.backed_up_at))
+                 : cat("no backup has succeeded since backups were set up, ",
+                       at.local_time(known.backups_since)),
              "run mmm_backup on a replica, and read its error; or raise max_backup_age in "
              "backup.cnf"});
     }
     // Without a writer nothing is written, and nothing archived.
-    if (is_late(known.restorable_until, known.max_archive_age) && !at.roles.writer().empty()) {
+    if (known.is_archive_late(at.seen.taken_at) && !at.roles.writer().empty()) {
         at.add(
             {"backup",
-             cat("a restore can reach only up to ", at.local_time(known.restorable_until)),
+             known.restorable_until > 0
+                 ? cat("a restore can reach only up to ", at.local_time(known.restorable_until))
+                 : cat("the archive of binary logs has never been restorable since it was set up, ",
+                       at.local_time(known.archiving_since)),
              cat("on ",
                  at.roles.writer(),
                  ", run mmm_backup --archive-logs, and check that mmm-archive-logs.timer is "
@@ -261,7 +264,7 @@ std::vector<Rule> data_rules()
          advice,
          check_age_of_backups,
          "The last good backup or the last archived log is older than "
-         "[`backup.cnf`](backup.md#setting-it-up) allows"},
+         "[`backup.cnf`](backup.md#setting-it-up) allows, or the first one is overdue"},
     };
 }
 

@@ -76,6 +76,7 @@ KnownBackups Observation::cluster_backups() const
     KnownBackups all{backups.backed_up_at.value_or(0), backups.restorable_until.value_or(0)};
     for (const auto& [host, known] : known_backups) {
         all.hear_of(known, taken_at);
+        all.take_earlier_setup(known);
         all.max_backup_age = std::max(all.max_backup_age, known.max_backup_age);
         all.max_archive_age = std::max(all.max_archive_age, known.max_archive_age);
     }

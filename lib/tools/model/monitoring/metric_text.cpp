@@ -554,11 +554,30 @@ const std::array move_metrics{
         [](const Snapshot& seen, Samples& out) { out.add({}, seen.totals.quarantined); }},
 };
 
-template<std::optional<std::int64_t> BackupTimes::* Time>
-void sample_backup_time(const Snapshot& seen, Samples& out)
+void sample_last_verification(const Snapshot& seen, Samples& out)
 {
-    if (const auto& known = seen.backups.*Time) {
+    if (const auto& known = seen.backups.verified_at) {
         out.add({}, *known);
+    }
+}
+
+/// An overdue first backup is reported as 0, because an alert cannot fire on a missing series.
+void sample_last_backup(const Snapshot& seen, Samples& out)
+{
+    const auto known = seen.cluster_backups();
+    if (seen.backups.backed_up_at ||
+        (known.backed_up_at == 0 && known.is_backup_late(seen.taken_at))) {
+        out.add({}, seen.backups.backed_up_at.value_or(0));
+    }
+}
+
+void sample_restorable_until(const Snapshot& seen, Samples& out)
+{
+    const auto known = seen.cluster_backups();
+    if (seen.backups.restorable_until ||
+        (known.restorable_until == 0 && known.is_archive_late(seen.taken_at) &&
+         !seen.roles.writer().empty())) {
+        out.add({}, seen.backups.restorable_until.value_or(0));
     }
 }
 
@@ -566,19 +585,20 @@ const std::array backup_metrics{
     Metric{
         "mmm_last_backup_timestamp_seconds",
         "",
-        "When this node last completed a backup; 0 when it has only failed.",
-        sample_backup_time<&BackupTimes::backed_up_at>},
+        "When this node last completed a backup; 0 when it has only failed, or the cluster's first "
+        "backup is overdue.",
+        sample_last_backup},
     Metric{
         "mmm_last_backup_verification_timestamp_seconds",
         "",
         "When this node last verified a backup; 0 when it has taken one and verified none.",
-        sample_backup_time<&BackupTimes::verified_at>},
+        sample_last_verification},
     Metric{
         "mmm_restorable_until_timestamp_seconds",
         "",
         "The latest point in time to which the database can be restored, as of this node's last "
         "archiving of binary logs; 0 for none.",
-        sample_backup_time<&BackupTimes::restorable_until>},
+        sample_restorable_until},
 };
 
 std::vector<Metric> all_metrics(bool with_cluster)

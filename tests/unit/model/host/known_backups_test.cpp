@@ -26,7 +26,12 @@ TEST(KnownBackups, IgnoreAClockThatIsFarAhead)
 TEST(KnownBackups, AreReadAsTheyWereWritten)
 {
     const KnownBackups own{
-        .backed_up_at = 1, .restorable_until = 2, .max_backup_age = 3, .max_archive_age = 4};
+        .backed_up_at = 1,
+        .restorable_until = 2,
+        .max_backup_age = 3,
+        .max_archive_age = 4,
+        .backups_since = 5,
+        .archiving_since = 6};
     EXPECT_EQ(KnownBackups::parse(own.to_text()), own);
     EXPECT_EQ(KnownBackups::parse(""), KnownBackups());
 }

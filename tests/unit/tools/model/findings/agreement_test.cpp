@@ -783,4 +783,28 @@ TEST(TheBackupsOfAnyHost, AreLateOnlyOnceTheyAreSetUp)
     EXPECT_THAT(problems().front().next, HasSubstr("on M1, run mmm_backup --archive-logs"));
 }
 
+TEST(BackupsThatNeverWorked, AreLateAfterTheSameTimeAsThoseThatStopped)
+{
+    ALossSituation at;
+    auto seen = observe(at, "M2");
+    const auto problems_after = [&](std::int64_t seconds) {
+        seen.taken_at = 1000000 + seconds;
+        return assess(seen, time_as_number).problems();
+    };
+    seen.known_backups["M1"] =
+        KnownBackups::parse("max_backup=3600;max_logs=300;backup_since=1000000");
+    seen.known_backups["M2"] = KnownBackups::parse("backup_since=1003000"); // set up later
+    EXPECT_TRUE(problems_after(3600).empty());
+    ASSERT_EQ(problems_after(3601).size(), 1U);
+    EXPECT_THAT(problems_after(3601).front().cause, HasSubstr("no backup has succeeded"));
+
+    seen.known_backups["M2"] = KnownBackups::parse("backup=1000100");
+    EXPECT_TRUE(problems_after(3601).empty()) << "this site has chosen not to archive";
+
+    seen.known_backups["slave1"] = KnownBackups::parse("logs_since=1000000");
+    EXPECT_TRUE(problems_after(300).empty());
+    ASSERT_EQ(problems_after(301).size(), 1U);
+    EXPECT_THAT(problems_after(301).front().cause, HasSubstr("has never been restorable"));
+}
+
 } // namespace mmm::model

@@ -42,6 +42,17 @@ TEST(Metrics, TellWhoWouldTakeOverAndWhetherFencingWorks)
     EXPECT_THAT(metrics_of(cluster), HasSubstr(R"(mmm_cluster_fencing_works{resource="mysql"} 0)"));
 }
 
+TEST(Metrics, ReportAnOverdueFirstBackupAsZero)
+{
+    auto seen = a_snapshot(ACluster().view, {}, a_history(), 1763719999);
+    seen.known_backups["M1"] = {.max_backup_age = 60, .backups_since = seen.taken_at - 60};
+    EXPECT_THAT(render_metrics(seen, "1"), Not(HasSubstr("mmm_last_backup_timestamp_seconds")));
+    ++seen.taken_at;
+    const auto text = render_metrics(seen, "1");
+    EXPECT_THAT(text, HasSubstr(R"(mmm_last_backup_timestamp_seconds{resource="mysql"} 0)"));
+    EXPECT_THAT(text, Not(HasSubstr("mmm_restorable_until")));
+}
+
 TEST(Metrics, HaveHelpAndTypeOnceAndOnlyWithSamples)
 {
     const auto text = metrics_of(ACluster());
