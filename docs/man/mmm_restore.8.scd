@@ -24,6 +24,9 @@ first two cases that *mmm_clone*(8) lists.
 The archived logs are applied to the backup: all of them, or up to a point in time or a transaction. A missing transaction or a
 damaged file is reported before anything is changed.
 
+The restored data gets the cluster's current accounts and passwords, and is tested with them before it replaces anything. The accounts
+of removed hosts are dropped. *--dest-dir* leaves the accounts as they were.
+
 Without *--cluster* the command refuses to run on the primary. It also refuses to go back in time while another host is the primary,
 because replication would bring this host to the present again.
 

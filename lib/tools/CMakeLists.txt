@@ -30,7 +30,8 @@ mmm_library(mmm_tools_model
     model/findings/holdbacks.cpp model/findings/tried_addresses.cpp model/findings/ordered_work.cpp model/findings/same_error.cpp
     model/findings/drift_rules.cpp
     model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp
-    model/mmm_files/reduced_description.cpp model/report/report_filter.cpp)
+    model/mmm_files/reduced_description.cpp model/report/report_filter.cpp
+    model/copies/restored_accounts.cpp model/copies/split_marks.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model PRIVATE ZLIB::ZLIB)
 
 mmm_library(mmm_tool_adapters
@@ -69,5 +70,9 @@ mmm_library(mmm_copies
     copies/scratch_server.cpp copies/secret_options.cpp copies/server_files.cpp copies/store.cpp copies/stored_stream.cpp
     copies/table_inventory.cpp copies/take_backup.cpp copies/transaction_reader.cpp
     replace/data_replacement.cpp replace/journal.cpp replace/rebuild_look.cpp replace/server_ban.cpp replace/server_there.cpp
-    copies/disk_space.cpp copies/machine_share.cpp copies/pace.cpp copies/process_watch.cpp replace/foreign_data.cpp)
+    copies/disk_space.cpp copies/machine_share.cpp copies/pace.cpp copies/process_watch.cpp replace/foreign_data.cpp copies/store_marks.cpp)
 target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_tls)
+
+# A library of its own, so that mmm_backup and mmm_clone do not link the setup.
+mmm_library(mmm_account_renewal replace/account_renewal.cpp replace/current_accounts.cpp)
+target_link_libraries(mmm_account_renewal PUBLIC mmm_copies PRIVATE mmm_setup)

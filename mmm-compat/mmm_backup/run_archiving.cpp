@@ -11,7 +11,9 @@
 #include "lib/tools/copies/backup_folder.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/local_time.h"
+#include "lib/tools/copies/store_marks.h"
 #include "lib/tools/model/copies/restore_plan.h"
+#include "lib/tools/model/copies/split_marks.h"
 #include "mmm-compat/mmm_backup/backup_context.h"
 
 namespace mmm::backup {
@@ -26,25 +28,36 @@ Result<std::string> claim_archive(const BackupContext& context, const std::strin
     if (mark.empty()) {
         return copies::own_mark(context.host);
     }
-    if (contains(copies::marks_of_cluster(context.host), mark)) {
+    auto marks = copies::marks_of_cluster(context.host);
+    if (!contains(marks, mark)) {
+        marks = copies::own_marks_in(context.store, context.host);
+    }
+    if (contains(marks, mark)) {
         RETURN_IF_ERROR(copies::own_mark(context.host)); // a host may have a new address
+        RETURN_IF_ERROR(copies::record_marks(context.host, marks));
         return mark;
     }
+    auto adopted = copies::marks_of_archive(context.store);
+    std::erase_if(adopted, [&](const std::string& each) { return !contains(marks, each); });
+    adopted.insert(adopted.begin(), mark);
     return Error{
         Errc::refused,
         cat("the archived logs in ",
             context.store.where(),
             " belong to another cluster; choose another destination. If this is the same cluster, "
             "only reinstalled or renumbered, type: ",
-            copies::adoption_command(context.host, mark))};
+            copies::adoption_command(context.host, adopted))};
 }
 
 /// Up to when the database can be restored; 0 when the archive leads on from no backup.
-Result<std::int64_t> last_restorable(const copies::Store& store, const model::ArchiveIndex& head)
+Result<std::int64_t> last_restorable(const BackupContext& context, const model::ArchiveIndex& head)
 {
-    auto list = copies::list_backups(store);
+    const auto& store = context.store;
+    const auto list = copies::list_backups(store);
     RETURN_IF_ERROR(list);
-    auto& backups = list->backups;
+    const auto marks = copies::own_marks_in(store, context.host);
+    RETURN_IF_ERROR(copies::record_marks(context.host, marks));
+    auto backups = model::with_mark_of_archive(list->backups, head, marks);
     std::erase_if(backups, [&](const auto& each) {
         return each.is_apart || (!each.cluster.empty() && each.cluster != head.cluster);
     });
@@ -76,7 +89,7 @@ void check_restorable(const BackupContext& context, const copies::ArchiveRun& ru
     const auto checked =
         config::read_backup_times(context.host.roles.database).chain_checked_at.value_or(0);
     const bool is_known = !run.has_turned && checked <= now && now < checked + chain_check_seconds;
-    const auto until = is_known ? run.head.until : last_restorable(context.store, run.head);
+    const auto until = is_known ? run.head.until : last_restorable(context, run.head);
     if ((!until || *until < run.head.until) && outcome.exit_status != exit_failed) {
         outcome.text.clear();
         outcome.exit_status = exit_failed;

@@ -18,9 +18,11 @@
 #include "lib/tools/copies/own_database.h"
 #include "lib/tools/copies/restored_data.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/copies/store_marks.h"
 #include "lib/tools/copies/stored_stream.h"
 #include "lib/tools/copies/take_backup.h"
 #include "lib/tools/model/copies/backup_set.h"
+#include "lib/tools/model/copies/split_marks.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "mmm-compat/mmm_backup/backup_context.h"
 
@@ -154,7 +156,7 @@ Result<> remove_old(const BackupContext& context, const Backup& taken)
     auto list = copies::list_backups(store);
     RETURN_IF_ERROR(list);
     auto& backups = list->backups;
-    const auto marks = copies::marks_of_cluster(context.host);
+    const auto marks = copies::own_marks_in(store, context.host);
     const auto is_foreign = [&](const std::string& cluster) {
         return !cluster.empty() && cluster != taken.cluster && !contains(marks, cluster);
     };
@@ -191,10 +193,16 @@ take_planned(const BackupContext& context, copies::BackupWish wish, const copies
 {
     const auto begun = wall_clock();
     const auto mark = copies::own_mark(context.host);
-    wish.cluster = mark.value_or("");
+    wish.cluster = wish.cluster.empty() ? mark.value_or("") : wish.cluster;
+    const auto recorded =
+        mark ? copies::record_marks(context.host, copies::own_marks_in(context.store, context.host))
+             : mark.error();
+    const auto settings = mysql::configured_settings(context.host.roles.definition);
+    wish.users = {settings.agent_user, settings.replication_user};
     wish.events = copies::events_of_cluster(context.host);
-    const auto backup =
-        mark ? copies::take_backup(context.host.server, context.store, wish, plan) : mark.error();
+    const auto backup = recorded
+                            ? copies::take_backup(context.host.server, context.store, wish, plan)
+                            : recorded.error();
     if (!backup) {
         return failed(backup.error());
     }
@@ -244,7 +252,7 @@ Outcome take(const BackupContext& context)
         return with_failure_noted(context, not_here(context, reason));
     }
     const auto& self = *context.host.roles.find_host(context.host.name);
-    const auto marks = copies::marks_of_cluster(context.host);
+    const auto marks = copies::own_marks_in(context.store, context.host);
     const copies::BackupWish wish{
         .host = context.host.name,
         .compression = context.command.compress && context.command.compression.empty()
@@ -278,8 +286,9 @@ struct StoreContents {
     std::vector<std::string> damage;
 };
 
-Result<StoreContents> read_contents(const copies::Store& store)
+Result<StoreContents> read_contents(const BackupContext& context)
 {
+    const auto& store = context.store;
     auto found = copies::list_backups(store);
     RETURN_IF_ERROR(found);
     StoreContents contents{.backups = std::move(found->backups), .spans = {}, .damage = {}};
@@ -304,6 +313,8 @@ Result<StoreContents> read_contents(const copies::Store& store)
     if (!archive->damage.empty()) {
         contents.damage.push_back(archive->damage);
     }
+    whole = model::with_mark_of_archive(
+        std::move(whole), archive->index, copies::own_marks_in(store, context.host));
     contents.spans = model::restorable_spans(whole, archive->index, archive->missing);
     return contents;
 }
@@ -315,7 +326,8 @@ Outcome verify(const BackupContext& context)
         server,
         context.store,
         {.wish = {.backup = context.command.backup},
-         .checks_space = !context.command.skips_space_check});
+         .checks_space = !context.command.skips_space_check,
+         .marks = copies::own_marks_in(context.store, context.host)});
     if (!restoration) {
         return failed(restoration.error());
     }
@@ -340,7 +352,7 @@ Outcome verify(const BackupContext& context)
             proof ? Error{Errc::tool_failed, cat(name, " is damaged: ", join(proof->faults, "; "))}
                   : Error(proof.error()).during(cat(name, " was not restored")));
     }
-    const auto contents = read_contents(context.store);
+    const auto contents = read_contents(context);
     Outcome outcome{
         .messages = contents ? contents->damage : std::vector{contents.error().message}};
     if (!outcome.messages.empty()) {
@@ -382,7 +394,7 @@ std::string line_of(const model::RestorableSpan& span, bool json)
 
 Outcome list(const BackupContext& context)
 {
-    const auto contents = read_contents(context.store);
+    const auto contents = read_contents(context);
     if (!contents) {
         return failed(contents.error());
     }

@@ -12,6 +12,7 @@
 #include "lib/tools/adapters/temporary_resources.h"
 #include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/copies/store_marks.h"
 #include "lib/tools/model/copies/cluster_restore_plan.h"
 #include "lib/tools/model/copies/transfer_state.h"
 #include "lib/tools/replace/server_ban.h"
@@ -71,7 +72,11 @@ public:
                 cat("replaces the data of ", join(hosts_.present, ", "), absent_text()));
         }
         const auto ready = copies::run_steps(
-            {[&] { return prepare(); },
+            {[&] { // the other hosts may be unable to recognise a split mark themselves
+                 const auto& host = context_.host;
+                 return copies::record_marks(host, copies::own_marks_in(context_.store, host));
+             },
+             [&] { return prepare(); },
              [&] {
                  return copies::note_highest_billion(context_.host, restoration->highest_billion());
              },

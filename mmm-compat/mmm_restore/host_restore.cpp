@@ -8,6 +8,8 @@
 #include "lib/tools/copies/copy.h"
 #include "lib/tools/copies/file_moves.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/replace/account_renewal.h"
+#include "lib/tools/replace/current_accounts.h"
 #include "lib/tools/replace/data_replacement.h"
 #include "lib/tools/replace/server_ban.h"
 #include "mmm-compat/mmm_restore/restore_context.h"
@@ -158,6 +160,16 @@ Result<RestoredData> replace_data(
         context.tell);
     RETURN_IF_ERROR(data);
     RETURN_IF_ERROR(check_can_follow(context, restoration.backup(), data->position.transactions));
+    const auto accounts =
+        replace::read_current_accounts(host.roles.database, restoration.backup().users);
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(
+        replace::renew_accounts(
+            host.server,
+            {.path = places.incoming, .catches_up = context.writer() != nullptr},
+            *accounts,
+            context.stopped,
+            context.tell));
     if (context.command.discard) { // the ban has expired if the restore has taken an hour
         RETURN_IF_ERROR(ban_of(host).stop_server(host.server, {}));
     }

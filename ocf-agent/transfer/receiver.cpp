@@ -20,6 +20,8 @@
 #include "lib/tools/copies/packed_clone.h"
 #include "lib/tools/copies/table_inventory.h"
 #include "lib/tools/model/copies/transfer_look.h"
+#include "lib/tools/replace/account_renewal.h"
+#include "lib/tools/replace/current_accounts.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/facts.h"
 #include "ocf-agent/transfer/frames.h"
@@ -75,10 +77,24 @@ public:
         auto copy = order_.resumes ? replacement_.resume() : receive();
         RETURN_IF_ERROR(copy);
         RETURN_IF_ERROR(finish(std::move(*copy)));
+        RETURN_IF_ERROR(order_.resumes ? renew_accounts() : Result<>());
         return replacement_.put_in_place();
     }
 
 private:
+    /// The cluster's accounts may have changed while a kept copy was waiting.
+    Result<> renew_accounts()
+    {
+        const auto accounts = replace::read_current_accounts(order_.database.resource, {});
+        RETURN_IF_ERROR(accounts);
+        return replace::renew_accounts(
+            replacement_.server(),
+            {.path = replacement_.places().incoming, .catches_up = true},
+            *accounts,
+            stopped_,
+            [](const std::string& line) { log::notice(line); });
+    }
+
     Result<model::KeptCopy> receive()
     {
         RETURN_IF_ERROR(replacement_.begin());

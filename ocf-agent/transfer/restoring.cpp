@@ -8,13 +8,18 @@
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
+#include "lib/tools/copies/cluster_marks.h"
 #include "lib/tools/copies/data_places.h"
+#include "lib/tools/copies/own_database.h"
 #include "lib/tools/copies/restored_data.h"
 #include "lib/tools/copies/steps.h"
+#include "lib/tools/replace/account_renewal.h"
+#include "lib/tools/replace/current_accounts.h"
 #include "lib/tools/replace/data_replacement.h"
 #include "lib/tools/replace/journal.h"
 #include "ocf-agent/transfer/host_data.h"
 
+#include <chrono>
 #include <utility>
 
 namespace mmm::transfer {
@@ -52,11 +57,15 @@ Result<std::string> make_restored_data(
     };
     tell("reading the logs");
     const auto settings = copies::read_backup_settings(order.backup_settings, order.backups, "");
+    RETURN_IF_ERROR(settings);
+    RETURN_IF_ERROR(order.restore);
+    const auto host =
+        copies::read_this_host(order.database.resource, Deadline::after(std::chrono::seconds(30)));
+    RETURN_IF_ERROR(host);
+    auto wanted = *order.restore;
+    wanted.marks = copies::marks_of_cluster(*host);
     auto restoration =
-        !settings ? settings.error()
-        : order.restore
-            ? copies::Restoration::plan(server, copies::Store(*settings, stopped), *order.restore)
-            : order.restore.error();
+        copies::Restoration::plan(server, copies::Store(*settings, stopped), std::move(wanted));
     RETURN_IF_ERROR(restoration);
     RETURN_IF_ERROR(copies::check_no_old_data(places));
     const auto place = restoration->place_among(places, false);
@@ -71,6 +80,10 @@ Result<std::string> make_restored_data(
              [&] { return restoration->gather_logs(*place, tell); }}));
     const auto data = restoration->make_data(places.incoming, {}, tell);
     RETURN_IF_ERROR(data);
+    const auto accounts =
+        replace::read_current_accounts(order.database.resource, restoration->backup().users);
+    RETURN_IF_ERROR(accounts);
+    RETURN_IF_ERROR(replace::renew_accounts(server, {places.incoming}, *accounts, stopped, tell));
     RETURN_IF_ERROR(
         copies::run_steps(
             {[&] { return mysql::write_back(places.incoming); },

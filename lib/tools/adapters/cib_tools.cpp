@@ -13,6 +13,7 @@
 
 #include <cstdlib>
 #include <filesystem>
+#include <format>
 
 namespace mmm::cluster {
 
@@ -154,6 +155,38 @@ CibTools::change(std::string_view original, std::string_view changed, Deadline d
         return std::move(done).error().during(cat("could not ", purpose));
     }
     return done->exit_status == 0 ? Result<>{} : failure(purpose, "cibadmin", *done);
+}
+
+Result<>
+CibTools::propose_property(std::string_view name, std::string_view value, Deadline deadline) const
+{
+    constexpr int exists = 108;
+    const auto xml = std::format(
+        R"(<cluster_property_set id="{0}"><nvpair id="{0}-value" name="{0}" value="{1}"/>)"
+        "</cluster_property_set>",
+        name,
+        value);
+    const auto done = run_program(
+        {cat(directory_, "/cibadmin"), "--create", "--scope=crm_config", cat("--xml-text=", xml)},
+        deadline);
+    RETURN_IF_ERROR(done);
+    return done->exit_status == 0 || done->exit_status == exists
+               ? Result<>{}
+               : failure(cat("create the cluster property ", name), "cibadmin", *done);
+}
+
+Result<> CibTools::remove_proposal(std::string_view name, Deadline deadline) const
+{
+    const auto done = run_program(
+        {cat(directory_, "/cibadmin"),
+         "--delete",
+         "--scope=crm_config",
+         cat("--xml-text=<cluster_property_set id=\"", name, "\"/>")},
+        deadline);
+    RETURN_IF_ERROR(done);
+    return done->exit_status == 0
+               ? Result<>{}
+               : failure(cat("remove the cluster property ", name), "cibadmin", *done);
 }
 
 } // namespace mmm::cluster

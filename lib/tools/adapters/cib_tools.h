@@ -26,6 +26,14 @@ public:
     [[nodiscard]] Result<>
     change(std::string_view original, std::string_view changed, Deadline deadline) const;
 
+    /// Creates a cluster property unless it exists. When hosts race, the first value stays. The
+    /// name and the value must need no escaping in XML. Errors: as change().
+    [[nodiscard]] Result<>
+    propose_property(std::string_view name, std::string_view value, Deadline deadline) const;
+
+    /// Removes what propose_property() has created, if it is still there. Errors: as change().
+    [[nodiscard]] Result<> remove_proposal(std::string_view name, Deadline deadline) const;
+
 private:
     std::string directory_;
 };

@@ -67,6 +67,14 @@ read_mysql_snapshot(Connection& connection, const model::ServerSeries& series)
         join(split(status->text(0, "Executed_Gtid_Set")), "")};
 }
 
+/// The hash of a password has any bytes.
+Result<> show_hashes_as_hex(Connection& connection)
+{
+    return model::version_has(connection.server_version(), model::Capability::hexadecimal_hashes)
+               ? connection.execute("SET SESSION print_identified_with_as_hex = ON")
+               : Result<>();
+}
+
 /// MySQL 5.6 has no SHOW CREATE USER: there the first grant has the password.
 Result<>
 describe_account(Connection& connection, const model::ServerSeries& series, CopiedAccount& account)
@@ -105,10 +113,7 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
         model::series_of_version(connection.server_version()).value_or(model::ServerSeries{});
     const bool is_mariadb = series.family == model::ServerFamily::mariadb;
     const bool has_mysql_roles = series.has(model::Capability::roles_as_accounts);
-    // The hash of a password has any bytes.
-    if (model::version_has(connection.server_version(), model::Capability::hexadecimal_hashes)) {
-        RETURN_IF_ERROR(connection.execute("SET SESSION print_identified_with_as_hex = ON"));
-    }
+    RETURN_IF_ERROR(show_hashes_as_hex(connection));
     const auto rows = connection.query(cat(
         "SELECT User AS user, Host AS host, ",
         is_mariadb ? "is_role = 'Y'" : "0",
@@ -140,6 +145,28 @@ read_accounts_to_copy(Connection& connection, const std::vector<std::string>& le
         RETURN_IF_ERROR(grants);
         if (!grants->empty()) {
             accounts.push_back({"PUBLIC", "", "", *std::move(grants), true});
+        }
+    }
+    return accounts;
+}
+
+Result<std::vector<CopiedAccount>>
+read_accounts_of_users(Connection& connection, const std::vector<std::string>& users)
+{
+    const auto series =
+        model::series_of_version(connection.server_version()).value_or(model::ServerSeries{});
+    RETURN_IF_ERROR(show_hashes_as_hex(connection));
+    std::vector<CopiedAccount> accounts;
+    for (const auto& user : users) {
+        // MariaDB lists a role with an empty host.
+        const auto hosts = column_of(
+            connection,
+            cat("SELECT Host FROM mysql.user WHERE Host <> '' AND User = ",
+                connection.quoted(user)));
+        RETURN_IF_ERROR(hosts);
+        for (const auto& host : *hosts) {
+            accounts.push_back({user, host, {}, {}});
+            RETURN_IF_ERROR(describe_account(connection, series, accounts.back()));
         }
     }
     return accounts;

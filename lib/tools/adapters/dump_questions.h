@@ -31,6 +31,10 @@ struct CopiedAccount {
 Result<std::vector<CopiedAccount>>
 read_accounts_to_copy(Connection& connection, const std::vector<std::string>& left_out);
 
+/// Returns all accounts that have one of these user names.
+Result<std::vector<CopiedAccount>>
+read_accounts_of_users(Connection& connection, const std::vector<std::string>& users);
+
 /// The schemas of the stored functions, by their definers ("user@host").
 Result<std::multimap<std::string, std::string>> read_function_definers(Connection& connection);
 

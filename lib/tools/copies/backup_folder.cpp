@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/state_file.h"
+#include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/copies/steps.h"
 
@@ -51,6 +52,7 @@ StateValues values_of(const Backup& backup)
         {"own", backup.own.to_text()},
         {"data_mark", backup.data_mark},
         {"events", backup.events},
+        {"users", join(backup.users, ",")},
         {"name", backup.name},
         {"sequence", cat(backup.sequence)},
         {"partial", encode_field(backup.partial)},
@@ -104,13 +106,16 @@ std::optional<Backup> backup_of(const std::string& name, std::string_view about)
     }
     backup.data_bytes = number("data_bytes");
     backup.taken_at = number_of(values, "taken_at");
-    backup.cluster = value_of(values, "cluster");
+    // A host with 0.7.0 writes the whole list if the cluster has several marks.
+    const auto marks = value_of(values, "cluster");
+    backup.cluster = marks.substr(0, marks.find(','));
     backup.data_mark = value_of(values, "data_mark");
     backup.own = std::move(*own);
     backup.is_apart = number("quarantined") != 0;
     backup.partial = decode_field(value_of(values, "partial"));
     backup.sequence = number_of(values, "sequence");
     backup.events = value_of(values, "events");
+    backup.users = split(value_of(values, "users"), ",");
     backup.first_name = value_of(values, "name");
     return backup;
 }

@@ -10,15 +10,18 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/epoch_store.h"
+#include "lib/node/mount_points.h"
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
+#include "lib/tools/adapters/cib_tools.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/model/copies/backup_set.h"
 
 #include <algorithm>
 #include <array>
 #include <set>
+#include <utility>
 
 namespace mmm::copies {
 
@@ -29,16 +32,15 @@ Deadline for_a_tool()
     return Deadline::after(std::chrono::seconds(30));
 }
 
-std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored what)
+std::vector<std::string>
+values_on_nodes(const ThisHost& host, model::Stored what, const std::string& database)
 {
     std::set<std::string> values;
     for (const auto& [node, attributes] : host.view.configuration.permanent_attributes) {
-        values.insert(
-            model::value_of(attributes, model::attribute_name(what, host.roles.database)));
+        values.insert(model::value_of(attributes, model::attribute_name(what, database)));
     }
     values.erase("");
     // Configuration management may just have removed the attributes, which the hosts put back.
-    const auto& database = host.roles.database;
     if (values.empty() &&
         host.view.configuration.permanent(host.name, model::attribute_name("kept", database))
             .empty()) {
@@ -51,6 +53,11 @@ std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored wha
     return {values.begin(), values.end()};
 }
 
+std::vector<std::string> values_on_nodes(const ThisHost& host, model::Stored what)
+{
+    return values_on_nodes(host, what, host.roles.database);
+}
+
 /// On each, so that it outlasts the removal of any.
 Result<> set_on_nodes(const ThisHost& host, model::Stored what, const std::string& value)
 {
@@ -60,9 +67,96 @@ Result<> set_on_nodes(const ThisHost& host, model::Stored what, const std::strin
     });
 }
 
+/// Returns each entry of the nodes' comma-separated lists once.
+std::vector<std::string>
+entries_on_nodes(const ThisHost& host, model::Stored what, const std::string& database)
+{
+    std::vector<std::string> entries;
+    for (auto& entry : split(join(values_on_nodes(host, what, database), ","), ",")) {
+        if (!contains(entries, entry)) {
+            entries.push_back(std::move(entry));
+        }
+    }
+    return entries;
+}
+
+/// Returns the resources that have left marks behind, are gone from the cluster, and are not known
+/// to have used another data directory.
+std::set<std::string> former_resource_names(const ThisHost& host)
+{
+    const auto& configuration = host.view.configuration;
+    const auto prefix = model::attribute_name("backups", "");
+    std::set<std::string> names;
+    for (const auto& [node, attributes] : configuration.permanent_attributes) {
+        for (const auto& [name, value] : attributes) {
+            if (name.starts_with(prefix) &&
+                !name.starts_with(model::attribute_name("backups-home", ""))) {
+                names.insert(name.substr(prefix.size()));
+            }
+        }
+    }
+    std::erase_if(names, [&](const std::string& name) {
+        const auto place = mysql::read_host_notes(name).value_or({}).data_place;
+        return std::ranges::contains(
+                   configuration.resources, name, &model::ResourceDefinition::id) ||
+               (!place.empty() && place != place_of_data(host.server.datadir));
+    });
+    return names;
+}
+
+/// Returns the resource name under which the marks are stored. After a rename that is the former
+/// name, until own_mark() has copied them.
+std::string name_with_marks(const ThisHost& host)
+{
+    if (!values_on_nodes(host, "backups").empty()) {
+        return host.roles.database;
+    }
+    const auto names = former_resource_names(host);
+    const auto agrees = [&](const std::string& name) {
+        return values_on_nodes(host, "backups", name) ==
+               values_on_nodes(host, "backups", *names.begin());
+    };
+    return !names.empty() && std::ranges::all_of(names, agrees) ? *names.begin()
+                                                                : host.roles.database;
+}
+
 std::vector<std::string> recorded_home(const ThisHost& host)
 {
-    return split(join(values_on_nodes(host, "backups-home"), ","), ",");
+    return entries_on_nodes(host, "backups-home", name_with_marks(host));
+}
+
+/// Call this after the mark is stored, or an interruption would give a copied cluster the mark of
+/// its original.
+Result<> record_home(const ThisHost& host)
+{
+    const auto home = model::home_of(host.roles);
+    const auto recorded = entries_on_nodes(host, "backups-home", host.roles.database);
+    return std::ranges::all_of(home, [&](const auto& each) { return contains(recorded, each); })
+               ? Result<>()
+               : set_on_nodes(host, "backups-home", join(home, ","));
+}
+
+/// Node attributes are overwritten without a check, so racing hosts agree through a cluster
+/// property that only one of them can create. It is removed only after the attributes are there.
+Result<std::string> create_mark(const ThisHost& host)
+{
+    const cluster::CibTools cib;
+    const auto property = model::attribute_name("backups", host.roles.database);
+    RETURN_IF_ERROR(cib.propose_property(property, random_word(12), for_a_tool()));
+    const auto now = read_this_host(host.roles.database, for_a_tool());
+    RETURN_IF_ERROR(now);
+    auto marks = marks_of_cluster(*now);
+    if (marks.empty()) {
+        marks.push_back(model::value_of(now->view.configuration.properties, property));
+        if (marks.front().empty()) {
+            return Error{
+                Errc::conflict, cat("the cluster property ", property, " was removed; try again")};
+        }
+        RETURN_IF_ERROR(set_on_nodes(*now, "backups", marks.front()));
+    }
+    RETURN_IF_ERROR(record_home(*now));
+    RETURN_IF_ERROR(cib.remove_proposal(property, for_a_tool()));
+    return marks.front();
 }
 
 } // namespace
@@ -71,26 +165,31 @@ std::vector<std::string> marks_of_cluster(const ThisHost& host)
 {
     return model::is_copied_cluster(host.roles, recorded_home(host))
                ? std::vector<std::string>()
-               : values_on_nodes(host, "backups");
+               : entries_on_nodes(host, "backups", name_with_marks(host));
 }
 
 Result<std::string> own_mark(const ThisHost& host)
 {
-    auto marks = marks_of_cluster(host);
+    const auto marks = marks_of_cluster(host);
     if (marks.empty()) {
-        marks.push_back(random_word(12));
-        RETURN_IF_ERROR(set_on_nodes(host, "backups", marks.front()));
+        return create_mark(host);
     }
-    // After the mark, or an interruption would give a copied cluster the mark of its original.
-    const auto home = model::home_of(host.roles);
-    const auto recorded = recorded_home(host);
-    if (!std::ranges::all_of(home, [&](const auto& each) { return contains(recorded, each); })) {
-        RETURN_IF_ERROR(set_on_nodes(host, "backups-home", join(home, ",")));
+    if (name_with_marks(host) != host.roles.database) {
+        RETURN_IF_ERROR(set_on_nodes(host, "backups", join(marks, ",")));
     }
+    RETURN_IF_ERROR(record_home(host));
     return marks.front();
 }
 
-std::string adoption_command(const ThisHost& host, const std::string& mark)
+Result<> record_marks(const ThisHost& host, const std::vector<std::string>& marks)
+{
+    const auto known = marks_of_cluster(host);
+    return std::ranges::all_of(marks, [&](const auto& mark) { return contains(known, mark); })
+               ? Result<>()
+               : set_on_nodes(host, "backups", join(marks, ","));
+}
+
+std::string adoption_command(const ThisHost& host, const std::vector<std::string>& marks)
 {
     const auto home = model::is_copied_cluster(host.roles, recorded_home(host))
                           ? cat(" ",
@@ -106,7 +205,7 @@ std::string adoption_command(const ThisHost& host, const std::string& mark)
                 " ",
                 model::attribute_name("backups", host.roles.database),
                 "=",
-                mark,
+                join(marks, ","),
                 home));
     }
     return join(commands, "; ");

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What backups and restores keep in the cluster's configuration, as attributes of its nodes:
-//     mmm-backups-RESOURCE    a random word that tells this cluster's backups from those of others
+//     mmm-backups-RESOURCE    a random word that tells this cluster's backups from those of others;
+//                             several with commas between them (split_marks.h)
 //     mmm-backups-home-RESOURCE   the addresses of the hosts to which that word belongs
 //     mmm-restored-RESOURCE   the last restore of the whole cluster (model::RestoreNote)
 #pragma once
@@ -16,15 +17,20 @@
 
 namespace mmm::copies {
 
-/// Sorted; none before the first backup, and none that was copied with another cluster's machines.
+/// None before the first backup, and none that was copied with another cluster's machines. A
+/// resource that was renamed has the marks of its former name.
 std::vector<std::string> marks_of_cluster(const ThisHost& host);
 
-/// The first of these, which is made when there is none. Records the hosts' present addresses.
-/// Errors: those of the tools.
+/// The first of these, which is made when there is none; hosts that race get the same one. Records
+/// the hosts' present addresses. Errors: those of the tools.
 Result<std::string> own_mark(const ThisHost& host);
 
-/// The command by which an operator says that this cluster is the one with that mark.
-std::string adoption_command(const ThisHost& host, const std::string& mark);
+/// Stores the marks as the cluster's, unless it has all of them already. Errors: those of the
+/// tools.
+Result<> record_marks(const ThisHost& host, const std::vector<std::string>& marks);
+
+/// The command by which an operator says that this cluster is the one with these marks.
+std::string adoption_command(const ThisHost& host, const std::vector<std::string>& marks);
 
 std::optional<model::RestoreNote> last_restore(const ThisHost& host);
 

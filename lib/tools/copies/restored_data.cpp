@@ -21,6 +21,7 @@
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/stored_stream.h"
 #include "lib/tools/copies/table_inventory.h"
+#include "lib/tools/model/copies/split_marks.h"
 #include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/model/copies/transfer_state.h"
 
@@ -93,9 +94,9 @@ Result<> Restoration::choose()
     if (!archive->damage.empty()) {
         warnings_.push_back(archive->damage);
     }
-    auto plan = logs_.empty()
-                    ? model::plan_restore(list->backups, archive->index, wish, local_time_text)
-                    : model::plan_restore_with_logs(list->backups, wish);
+    const auto backups = model::with_mark_of_archive(list->backups, archive->index, order_.marks);
+    auto plan = logs_.empty() ? model::plan_restore(backups, archive->index, wish, local_time_text)
+                              : model::plan_restore_with_logs(backups, wish);
     if (!plan) {
         warnings_.push_back(plan.error().message);
         return Error{plan.error().code, join(warnings_, "; ")};

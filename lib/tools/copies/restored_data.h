@@ -27,6 +27,8 @@ struct RestoreOrder {
     /// A backup of version 0.1 by CLONE will do, though its tables that are not InnoDB's are empty.
     bool allows_empty_tables = false;
     bool checks_space = true;
+    /// The cluster's marks. A backup and an archive that each have one of them belong together.
+    std::vector<std::string> marks = {};
 };
 
 struct RestoredData {

@@ -129,7 +129,7 @@ std::string account_statements(const db::Account& account)
         account.password,
         "';\nGRANT ALL ON *.* TO '",
         account.user,
-        "'@'localhost';\n");
+        "'@'localhost' WITH GRANT OPTION;\n");
 }
 
 /// The copying tools put a table with a DATA DIRECTORY beside the others, and note its old place.
@@ -316,7 +316,13 @@ db::Endpoint ScratchServer::endpoint() const
 
 Result<db::Connection> ScratchServer::connect(Deadline deadline) const
 {
-    return db::Connection::open(endpoint(), account_, deadline);
+    return connect_as(account_, deadline);
+}
+
+Result<db::Connection>
+ScratchServer::connect_as(const db::Account& account, Deadline deadline) const
+{
+    return db::Connection::open(endpoint(), account, deadline);
 }
 
 Result<std::unique_ptr<db::Server>> ScratchServer::connect_server(Deadline deadline) const

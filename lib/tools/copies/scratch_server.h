@@ -59,7 +59,11 @@ public:
 
     [[nodiscard]] Result<db::Connection> connect(Deadline deadline) const;
 
-    /// The same in the terms of the agent.
+    /// Logs in with an account of the data. Needs ScratchWish::with_accounts.
+    [[nodiscard]] Result<db::Connection>
+    connect_as(const db::Account& account, Deadline deadline) const;
+
+    /// connect() in the terms of the agent.
     [[nodiscard]] Result<std::unique_ptr<db::Server>> connect_server(Deadline deadline) const;
 
     /// What the data has from other servers, by the data itself. On MariaDB what the copying tool

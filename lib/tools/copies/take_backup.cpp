@@ -190,6 +190,7 @@ Result<Backup> take_backup(
     backup.data_bytes = plan.source.bytes;
     backup.data_mark = mysql::mark_of_data(server.datadir);
     backup.events = wish.events;
+    backup.users = wish.users;
     backup.cluster = wish.cluster;
     backup.is_apart = wish.is_apart || !plan.partial.empty();
     backup.partial = wish.is_apart ? "" : plan.partial;

@@ -9,6 +9,7 @@
 #include "lib/tools/model/copies/backup_set.h"
 
 #include <string>
+#include <vector>
 
 namespace mmm::copies {
 
@@ -24,7 +25,8 @@ struct BackupWish {
     std::string events = {};      ///< events_of_cluster()
     std::uint64_t limit_rate = 0; ///< bytes of the server's data a second; 0: as fast as it goes
     bool checks_space = true;
-    Tell tell = {}; ///< how far it has got; may be empty
+    Tell tell = {};                      ///< how far it has got; may be empty
+    std::vector<std::string> users = {}; ///< of the agent and of replication
 };
 
 struct BackupPlan {

@@ -19,6 +19,8 @@
 #include "lib/tools/copies/scratch_server.h"
 #include "lib/tools/copies/steps.h"
 #include "lib/tools/copies/take_backup.h"
+#include "lib/tools/replace/account_renewal.h"
+#include "lib/tools/replace/current_accounts.h"
 
 #include <unistd.h>
 
@@ -192,13 +194,14 @@ Result<> expire(const Call& /*call*/, const Store& store)
                    : removed;
 }
 
-/// Options: backup, time (in seconds since the epoch), gtid, before, logs, allow_empty.
+/// Options: backup, time (in seconds since the epoch), gtid, before, logs, allow_empty, marks.
 Result<Restoration> restoration_of(const Call& call, const Store& store)
 {
     RestoreOrder order{
         .wish = {call.option("backup"), {parse_number<std::int64_t>(call.option("time"))}},
         .logs = call.option("logs"),
-        .allows_empty_tables = !call.option("allow_empty").empty()};
+        .allows_empty_tables = !call.option("allow_empty").empty(),
+        .marks = split(call.option("marks"), ",")};
     if (!call.option("before").empty()) {
         order.wish.end.before = model::Transactions::parse(call.option("before")).value_or({});
     }
@@ -221,6 +224,34 @@ Result<> verify(const Call& call, const Store& store)
                  : Result<>(proof.error());
 }
 
+/// Gives restored data the cluster's accounts. Options: addresses, recorded, former, monitoring,
+/// replication, admin; `ask` takes the definitions from the local server. All users but admin get
+/// the agent's password.
+Result<> renew_accounts(const Call& call, const std::string& directory)
+{
+    const auto& agent = call.server.account;
+    replace::CurrentAccounts accounts{
+        .users = {
+            .agent = agent.user,
+            .replication = call.option("replication"),
+            .monitoring = call.option("monitoring"),
+            .former = split(call.option("former"), ","),
+            .addresses = split(call.option("addresses"), ","),
+            .recorded_addresses = split(call.option("recorded"), ",")}};
+    for (const auto& user : accounts.users.all()) {
+        accounts.passwords[user] = agent.password;
+    }
+    if (!call.option("admin").empty()) {
+        accounts.administrators.push_back({"admin", call.option("admin")});
+    }
+    if (!call.option("ask").empty()) {
+        auto connection = call.server.connect(Deadline::after(patience));
+        RETURN_IF_ERROR(connection);
+        RETURN_IF_ERROR(replace::read_running_accounts(*connection, accounts));
+    }
+    return replace::renew_accounts(call.server, {directory}, accounts, {}, quietly);
+}
+
 /// Into the place for new data. Says the position, and the last piece of the archive that was read.
 Result<> restore(const Call& call, const Store& store)
 {
@@ -235,6 +266,9 @@ Result<> restore(const Call& call, const Store& store)
          [&] { return call.option("discard").empty() ? Result<>() : empty_data(*places); }});
     const auto data =
         gathered ? restoration->make_data(places->incoming, {}, quietly) : gathered.error();
+    if (data && !call.option("replication").empty()) {
+        RETURN_IF_ERROR(renew_accounts(call, places->incoming));
+    }
     return data ? say(cat(data->position.to_text(), "\n", data->last_piece))
                 : Result<>(data.error());
 }

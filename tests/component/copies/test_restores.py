@@ -114,6 +114,7 @@ class AHistory(TwoServers):
         with open(about, "w", encoding="utf-8") as file:
             file.write(text.replace("cluster=ours", "cluster=theirs"))
         self.assertIn(f"the backup {self.backup} and the archived logs belong to different clusters", self.refused(store))
+        self.assertIn("belong to different clusters", self.refused(store, marks="ours"))
 
     def test_names_a_hole_in_logs_that_were_kept_by_hand(self):
         logs = self.new_folder(like=self.logs)

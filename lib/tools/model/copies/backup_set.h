@@ -47,6 +47,8 @@ struct Backup {
     std::string first_name; ///< that mmm_backup gave it; empty up to version 0.4
     bool is_renamed = false;
     std::string events; ///< the writer's model::EventRecord; empty up to version 0.4
+    /// The user names of the agent and of replication; empty up to version 0.7.
+    std::vector<std::string> users;
 
     /// What the writer had of its position, too.
     [[nodiscard]] Transactions shared() const

@@ -5,6 +5,7 @@
 #include "lib/tools/model/copies/log_sorter.h"
 #include "lib/tools/model/copies/replay_course.h"
 #include "lib/tools/model/copies/restore_plan.h"
+#include "lib/tools/model/copies/split_marks.h"
 
 #include <gmock/gmock.h>
 
@@ -271,6 +272,40 @@ TEST(ABackupOfAnotherCluster, MayFillANewClusterButNotFollowItsWriter)
 {
     EXPECT_TRUE(check_backup_mark("theirs", {}, false, ""));
     EXPECT_FALSE(check_backup_mark("theirs", {}, true, ""));
+}
+
+TEST(ABackupWithAnotherMarkThanTheArchive, IsRestoredWithItOnlyIfTheClusterHasBothMarks)
+{
+    AnArchive archive;
+    archive.add("0-1-10", {0, 1, 11, 20}).cluster = "first";
+    auto backup = taken(50, "0-1-15");
+    backup.cluster = "second";
+    const auto restores = [&](const std::vector<std::string>& marks) {
+        const auto time_text = [](std::int64_t time) { return std::to_string(time); };
+        return plan_restore(
+                   with_mark_of_archive({backup}, archive, marks),
+                   archive,
+                   {.end = {.time = 80}},
+                   time_text)
+            .has_value();
+    };
+    EXPECT_TRUE(restores({"first", "second"}));
+    EXPECT_FALSE(restores({"first"}));
+    EXPECT_FALSE(restores({"second"}));
+    EXPECT_FALSE(restores({}));
+}
+
+TEST(ABackupWithAnotherMarkThanTheArchive, MayBeOfTheSameClusterOnlyIfBothBeganTogether)
+{
+    AnArchive archive;
+    archive.until = 1797562700; // the first piece ends at 2026-12-18 03:00:00 UTC
+    archive.add("0-1-10", {0, 1, 11, 20}).cluster = "first";
+    auto backup = taken(archive.until + 7200, "0-1-15");
+    backup.cluster = "second";
+    backup.first_name = "20261218T030001Z";
+    EXPECT_TRUE(may_have_split_marks(backup, archive));
+    backup.first_name = "20261218T040001Z";
+    EXPECT_FALSE(may_have_split_marks(backup, archive));
 }
 
 } // namespace archive_test
