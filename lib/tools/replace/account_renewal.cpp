@@ -45,6 +45,10 @@ std::vector<std::string> options_without_password_policy(const std::string& vers
             "--loose-cracklib-password-check=OFF",
             "--loose-password-reuse-check=OFF"};
     }
+    if (!model::version_has(version, Capability::data_dictionary)) {
+        return {"--loose-validate-password=OFF"};
+    }
+    // Since MySQL 8.0 the policy may be a component, which has no switch.
     return {
         "--loose-validate-password=OFF",
         "--loose-validate-password.policy=LOW",

@@ -300,6 +300,7 @@ const std::map<std::string_view, std::function<Result<>(const Call&)>> steps{
     {"expire", [](const Call& call) { return with_store(call, expire); }},
     {"verify", [](const Call& call) { return with_store(call, verify); }},
     {"restore", [](const Call& call) { return with_store(call, restore); }},
+    {"renew-accounts", [](const Call& call) { return renew_accounts(call, call.directory); }},
     {"can-give", can_give},
     {"places", places},
     {"exchange", [](const Call& call) { return with_places(call, exchange_data); }},

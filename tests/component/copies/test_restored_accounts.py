@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Restored data gets the accounts that the cluster has today, whatever accounts the backup has."""
 import os
+import subprocess
 import unittest
 
 import pymysql
@@ -93,6 +94,12 @@ class OfMysql80(AnOldBackup):
 
 
 @in_the_long_run
+class OfMariadb105(AnOldBackup):
+    kind = "mariadb-10.5"
+    settings = {"slave_parallel_threads": 0}  # as `mmm_config host` sets this version up
+
+
+@in_the_long_run
 class OfMariadb118(AnOldBackup):
     kind = "mariadb-11.8"
 
@@ -100,6 +107,28 @@ class OfMariadb118(AnOldBackup):
 @in_the_long_run
 class OfMysql84(AnOldBackup):
     kind = "mysql-8.4"
+
+
+@in_the_long_run
+class ACopyOfMysql57(TwoServers):
+    """This version has no online backup in the tests, but a resumed clone renews the accounts of copied files."""
+
+    kind = "mysql-5.7"
+
+    def test_gets_todays_accounts(self):
+        copy = os.path.join(self.folder, "copy")
+        unlogged(self.writer, f"CREATE USER {REPLICATION}@'{REMOVED}'")
+        self.writer.kill()
+        subprocess.run(["cp", "-a", self.writer.datadir, copy], check=True)
+        run_step(self.replica, "renew-accounts", copy, options(ask=1, **TODAY))
+        self.writer.start(datadir=copy)
+        hosts = self.writer.sql(f"SELECT Host FROM mysql.user WHERE User = '{REPLICATION}'")
+        self.assertEqual({row["Host"] for row in hosts}, {"127.0.0.1", MEMBER, ADDED})
+
+
+@in_the_long_run
+class ACopyOfMysql56(ACopyOfMysql57):
+    kind = "mysql-5.6"
 
 
 del AnOldBackup  # its tests run in the classes that name a server
