@@ -94,7 +94,7 @@ def a_short_break_only_holds_the_clients_back(scene):
 
 @scenario(longest=40, lab=(*LOSSLESS, "--param", "lease=21"), spoils=True)
 def nft_hangs_when_a_hold_should_end(scene):
-    """The kernel lets the clients in again. The log does not claim that earlier, nor that nftables is missing."""
+    """The guard has loaded the library before, and ends the hold. No log claims that nftables is missing."""
     library = "library=$(echo /usr/lib/*/libnftables.so.1)"
 
     def replace_nft(node):
@@ -102,8 +102,9 @@ def nft_hangs_when_a_hold_should_end(scene):
         scene.shell(node, f"{library}; mkfifo $library.new; mv --backup $library.new $library")
 
     with a_short_hold(scene):
+        released = scene.lab("logs", scene.writer_).count("no longer held back")
         replace_nft(scene.writer_)
-    scene.logs(scene.writer_, "may be held back for up to 10 s more", 15)
+    scene.logs(scene.writer_, "no longer held back", 15, before=released)
     scene.writes_go_on()
     replace_nft(scene.other)
     scene.control("restart", scene.other)
@@ -115,13 +116,17 @@ def nft_hangs_when_a_hold_should_end(scene):
 
 @scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000)
 def a_killed_commit_is_confirmed(scene):
-    """No replica hears the writer, and clients cancel. The cluster warns until a replica is back. The second time the
-    writer's host is lost instead: nobody is promoted before it returns."""
-    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    """No replica is connected to the writer, and clients cancel. The cluster warns until a replica is back. The second
+    time the writer's host is lost instead: nobody is promoted before it returns."""
+    def disconnect_replicas():
+        scene.cut_replication(scene.writer_, scene.other, "slave1")
+        scene.sql(scene.writer_, "KILL CONNECTION USER mmm_replication")
+
+    disconnect_replicas()
     scene.why_says("only one copy")
     scene.heal_replication(scene.writer_)
     scene.why_is_silent_on("only one copy")
-    scene.cut_replication(scene.writer_, scene.other, "slave1")
+    disconnect_replicas()
     scene.why_says("only one copy")
     scene.power(scene.writer_, "off")
     scene.why_says("its promotion is refused", "has committed without a replica")

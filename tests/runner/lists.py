@@ -40,6 +40,8 @@ FAILOVERS = (
     "faults/the-writer-is-cut-off-under-a-cancelling-client.mariadb-10.11",
     "faults/any-sql-through-a-move-and-two-kills.mariadb-10.11",
     "faults/without-a-switch-the-writers-daemons-stand-still.mariadb-10.11",
+    "faults/pacemaker-restarts-in-node-maintenance.mariadb-10.11",
+    "faults/a-fenced-host-without-pacemaker-stops-its-server.mariadb-10.11",
     "faults/a-planned-move.mysql-8.0",
     "faults/kill-the-writers-server.mysql-8.0",
 )
