@@ -10,7 +10,7 @@ BLAME = re.compile(r"NOTICE: .*(from ONLINE to REPLICATION_FAIL|is flapping)")
 # An emulated host is slow, and may say so.
 SLOWNESS = (r"WARNING: .*(did not (end|finish) in time|Lost connection to server|Can't connect to server on .*\((110|115)\))",
             r"WARNING: this host missed the notification that \w+ is the writer", r"WARNING: not checked: ",
-            r"WARNING: commits wait for a replica, and the cluster does not answer",
+            r"WARNING: no replica receives the binary log",
             r"WARNING: MariaDB may have confirmed a commit that was killed")
 WITHOUT_REPLICA = (r"commits of clients wait, because no replica is connected", r"commits of clients wait for a replica, and go on waiting",
                    r"commits of clients waited for a semi-sync acknowledgement, although a replica had received them")
