@@ -187,7 +187,8 @@ Message tcp_connection_request(const TcpConnection& connection)
 {
     auto header = header_for(connection);
     header.idiag_ext = details;
-    return make_request(SOCK_DIAG_BY_FAMILY, NLM_F_ACK, header);
+    // An acknowledgement would follow the answer, and be taken for that of the next request.
+    return make_request(SOCK_DIAG_BY_FAMILY, 0, header);
 }
 
 Message end_tcp_connection_request(const TcpConnection& connection)
