@@ -5,6 +5,9 @@ import contextlib
 
 from faults.scenario import BOTH, scenario
 
+# A restart of Pacemaker erases the writer's score, so a switchover may follow the end of the maintenance.
+AFTER_A_RESTART = range(0, 2)
+
 
 @contextlib.contextmanager
 def writer_in_maintenance(scene):
@@ -33,14 +36,14 @@ def restart_pacemaker(scene):
     scene.run_on(scene.writer_, "systemctl", "start", "pacemaker")
 
 
-@scenario(servers=BOTH, longest=5)
+@scenario(moves=AFTER_A_RESTART, servers=BOTH, longest=5)
 def pacemaker_restarts_in_node_maintenance(scene):
     """As for an upgrade of its packages. Pacemaker promotes the other master before it has probed the writer."""
     with writer_in_maintenance(scene):
         restart_pacemaker(scene)
 
 
-@scenario(longest=15)
+@scenario(moves=AFTER_A_RESTART, longest=15)
 def pacemaker_restarts_on_a_writer_that_the_candidate_cannot_reach(scene):
     """A firewall rejects the other master's logins. A refused connection is no evidence of a stopped server."""
     with writer_in_maintenance(scene):

@@ -39,13 +39,14 @@ RIGHTS = ["BINLOG MONITOR", "SLAVE MONITOR", "PROCESS", "RELOAD", "EVENT", "REPL
 CLUSTER_TOOLS = ("/usr/sbin/attrd_updater", "/usr/sbin/crm_attribute", "/usr/sbin/crm_node", "/usr/sbin/crm_resource",
                  "/usr/sbin/cibadmin")
 # Only what an operator says is known to these tools, see Host.order(), a record that a test writes, and to followers
-# that a new writer has opened.
+# that a new writer has opened. A host that does not answer has been fenced.
 NOTE_CALL = """#!/bin/sh
 echo "${0##*/} $*" >>/run/cluster-calls
 case "$*" in
 --quorum) echo 1 ;;
 --list) cat /run/nodes 2>/dev/null ;;
 *mmm-epoch*) echo '<cib admin_epoch="0"/>' ;;
+*_last_0*) echo '<node_state join="down" expected="down"/>' ;;
 *--name=mmm-admin-mysql*--query*) cat /run/admin-order 2>/dev/null ;;
 *--name=mmm-joining*--query*) cat /run/joining 2>/dev/null ;;
 *--node=m2*--name=mmm-taken-over*--query*) cat /run/taken-over 2>/dev/null ;;
