@@ -133,7 +133,14 @@ decide_patiently(const ocf::Call& call, const Settings& settings, db::Server& se
     const auto before = simulation::ToldValues::now();
     auto promotion = decide_without_forecast(call, settings, server);
     // Of a value that has changed meanwhile, nobody knows which version the agent has read.
-    if (promotion && before == simulation::ToldValues::now()) {
+    // Nor can a forecast know that the fenced writer rejoins now, which erases the fencing's trace.
+    const auto is_unprobed = [](const auto& host) {
+        const auto& pacemaker = simulation::world().pacemaker;
+        return pacemaker.is_member(*host) && !pacemaker.history_of(*host).contains("lrm_rsc_op");
+    };
+    const bool awaits_probe = promotion && !promotion->inputs.rules.possible_writer.empty() &&
+                              std::ranges::any_of(simulation::world().hosts, is_unprobed);
+    if (promotion && !awaits_probe && before == simulation::ToldValues::now()) {
         simulation::compare_with_forecast(call, *promotion, before);
     }
     return promotion;

@@ -182,10 +182,11 @@ std::string Pacemaker::history_of(const Host& host) const
     if (role == Role::unknown || is_down(host)) {
         return state;
     }
+    // No simulated resource is reloaded, so a start proves as much as a demotion.
     return cat(
         state,
         "\n<lrm_rsc_op operation=\"",
-        role == Role::stopped ? "stop" : (role == Role::started ? "start" : "promote"),
+        role == Role::stopped ? "stop" : (role == Role::started ? "demote" : "promote"),
         R"(" rc-code="0" op-status="0"/>)");
 }
 
