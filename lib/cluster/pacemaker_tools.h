@@ -8,7 +8,7 @@
 #include "lib/base/result.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/broker_message.h"
-#include "lib/model/cluster/node_history.h"
+#include "lib/model/host/node_history.h"
 #include "lib/model/term/record_epoch.h"
 
 #include <chrono>

@@ -6,7 +6,7 @@
 #include "lib/base/result.h"
 #include "lib/base/subprocess.h"
 #include "lib/cluster/broker_message.h"
-#include "lib/model/cluster/node_history.h"
+#include "lib/model/host/node_history.h"
 
 #include <string>
 #include <string_view>

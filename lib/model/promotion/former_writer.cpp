@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/server/outside_source.h"
 
 namespace mmm::model {
 

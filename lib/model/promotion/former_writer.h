@@ -3,7 +3,7 @@
 // Decides whether a former writer whose server does not answer is known not to be writable. Pure.
 #pragma once
 
-#include "lib/model/cluster/node_history.h"
+#include "lib/model/host/node_history.h"
 #include "lib/model/promotion/promotion_view.h"
 
 #include <optional>
