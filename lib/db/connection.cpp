@@ -300,8 +300,8 @@ Connection::connect(const Endpoint& endpoint, const Account& account, Deadline d
                 ": ",
                 words,
                 was_verified_before
-                    ? "; that server has shown a certificate of the cluster before: type "
-                      "\"mmm_config host\" there, and restart it"
+                    ? "; that server has shown a certificate of the cluster before: run "
+                      "\"mmm_config host\" on both hosts, and restart that server"
                     : ""),
             number};
     }

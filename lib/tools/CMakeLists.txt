@@ -31,7 +31,7 @@ mmm_library(mmm_tools_model
     model/findings/drift_rules.cpp
     model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp
     model/mmm_files/reduced_description.cpp model/report/report_filter.cpp
-    model/copies/restored_accounts.cpp model/copies/split_marks.cpp)
+    model/copies/restored_accounts.cpp model/copies/split_marks.cpp model/copies/host_credentials.cpp)
 target_link_libraries(mmm_tools_model PUBLIC mmm_model PRIVATE ZLIB::ZLIB)
 
 mmm_library(mmm_tool_adapters
@@ -75,4 +75,4 @@ target_link_libraries(mmm_copies PUBLIC mmm_node mmm_tool_adapters PRIVATE mmm_t
 
 # A library of its own, so that mmm_backup and mmm_clone do not link the setup.
 mmm_library(mmm_account_renewal replace/account_renewal.cpp replace/current_accounts.cpp)
-target_link_libraries(mmm_account_renewal PUBLIC mmm_copies PRIVATE mmm_setup)
+target_link_libraries(mmm_account_renewal PUBLIC mmm_copies PRIVATE mmm_setup mmm_tls)

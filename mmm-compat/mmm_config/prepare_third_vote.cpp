@@ -135,6 +135,13 @@ void add_steps_for_secrets(
             steps.push_back({cat("remove ", copy), {"rm", "--force", copy}});
         }
     }
+    // The machine may have been a database host of this cluster.
+    for (const auto* name :
+         {"credentials.cnf", "credentials.cnf.old", "monitor.cnf", "monitor.cnf.old"}) {
+        if (const auto path = cat(shared_directory, "/", name); host.exists(path)) {
+            steps.push_back({cat("remove ", path), {"rm", "--force", path}});
+        }
+    }
 }
 
 } // namespace

@@ -115,7 +115,8 @@ private:
             Errc::refused,
             cat("the writer ",
                 context_.writer()->name,
-                " is running, and has later data than any archive; name the point to restore the "
+                " is running, so the cluster may have later data than the archive; name the point "
+                "to restore the "
                 "cluster to (--to-time, --to-gtid, --before-gtid or --version)")};
     }
 
@@ -211,6 +212,7 @@ private:
         const auto first_word = Deadline::after(first_word_limit);
         std::map<std::string, std::string> said;
         std::map<std::string, std::string> done;
+        std::map<std::string, model::HostCredentials> credentials;
         while (done.size() < hosts_.present.size()) {
             const auto now = context_.look_again();
             const auto told = tools_.read_attribute_of_all(name_of(step), soon()).value_or({});
@@ -230,6 +232,10 @@ private:
                     done[host] = state->message;
                 } else if (std::exchange(said[host], state->message) != state->message) {
                     context_.tell(cat(host, ": ", state->message));
+                }
+                if (step == RestoreStep::prepare && state && state->transfer == name_) {
+                    credentials[host] = state->credentials;
+                    RETURN_IF_ERROR(model::check_credentials_agree(credentials));
                 }
                 return now ? check_takes_part(*now, step, host) : Result<>();
             });

@@ -34,10 +34,18 @@ std::string restore_notes(const Order& order)
     return cat(order.database.resource, "-restore");
 }
 
-void tell_of_restore(const Order& order, model::TransferPhase phase, const std::string& message)
+void tell_of_restore(
+    const Order& order,
+    model::TransferPhase phase,
+    const std::string& message,
+    const model::HostCredentials& credentials = {})
 {
     const model::TransferState state{
-        .transfer = order.transfer, .phase = phase, .since = wall_clock(), .message = message};
+        .transfer = order.transfer,
+        .phase = phase,
+        .since = wall_clock(),
+        .message = message,
+        .credentials = credentials};
     log::failure(
         cluster::PacemakerTools().set_private_attribute(
             model::restore_resource(*order.restore_step, order.database.resource),
@@ -45,23 +53,27 @@ void tell_of_restore(const Order& order, model::TransferPhase phase, const std::
             Deadline::after(cluster_budget)));
 }
 
-/// Gives a model::RestoreNote as text.
+/// Gives a model::RestoreNote as text. Reports the `credentials` first, so that mmm_restore can
+/// refuse before the long work.
 Result<std::string> make_restored_data(
     const Order& order,
     const copies::LocalServer& server,
     const copies::DataPlaces& places,
-    const Stopped& stopped)
+    const Stopped& stopped,
+    model::HostCredentials& credentials)
 {
     const auto tell = [&](const std::string& line) {
-        tell_of_restore(order, model::TransferPhase::preparing, line);
+        tell_of_restore(order, model::TransferPhase::preparing, line, credentials);
     };
-    tell("reading the logs");
     const auto settings = copies::read_backup_settings(order.backup_settings, order.backups, "");
     RETURN_IF_ERROR(settings);
     RETURN_IF_ERROR(order.restore);
     const auto host =
         copies::read_this_host(order.database.resource, Deadline::after(std::chrono::seconds(30)));
-    RETURN_IF_ERROR(host);
+    auto own = host ? replace::read_host_credentials(*host, order.transfer) : host.error();
+    RETURN_IF_ERROR(own);
+    credentials = *std::move(own);
+    tell("reading the logs");
     auto wanted = *order.restore;
     wanted.marks = copies::marks_of_cluster(*host);
     auto restoration =
@@ -160,8 +172,9 @@ void take_part_in_restore(const Order& order, const Stopped& stopped)
     const auto server = local_server(order);
     const auto places = server ? copies::places_of(*server) : server.error();
     Result<std::string> done = places ? Result<std::string>() : places.error();
+    model::HostCredentials credentials;
     if (done && prepares) {
-        done = make_restored_data(order, *server, *places, stopped);
+        done = make_restored_data(order, *server, *places, stopped, credentials);
     } else if (done) {
         const auto exchanged = exchange_restored_data(order, *server, *places, stopped);
         done = exchanged ? done : exchanged.error();
@@ -169,7 +182,8 @@ void take_part_in_restore(const Order& order, const Stopped& stopped)
     tell_of_restore(
         order,
         done ? model::TransferPhase::done : model::TransferPhase::failed,
-        done ? *done : done.error().message);
+        done ? *done : done.error().message,
+        credentials);
 }
 
 void settle_restore(const Order& order)

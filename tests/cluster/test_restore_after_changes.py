@@ -90,6 +90,23 @@ class AChangedCluster(MovesOnAServer):
         self.assertIn("and replicates", self.run_on("slave1", "mmm_restore", "--src-dir", self.store, within=400))
         self.assertEqual(self.sql("slave1", ACCOUNTS), accounts)
 
+    def change_secret(self, name, value, *nodes):
+        for node in nodes:
+            self.run_on(node, "sed", "-i", "-E", rf"s/^( *{name} +).*/\1{value}/", "/etc/mmm-ha/cluster.conf")
+            self.run_on(node, "mmm_config", "host", "--yes", within=200)
+
+    def test_is_not_restored_in_the_middle_of_a_change_of_secrets(self):
+        self.back_up()
+        for name, symptom in (("tls_secret", "does not have the tls_secret of slave1"),
+                              ("replication_password", "have different passwords")):
+            time = self.add_an_order()
+            self.change_secret(name, "Another-secret-of-2027-0123456789", "slave1")
+            said = self.output("M2", "mmm_restore", "--cluster", "--src-dir", self.store, "--to-time", time)
+            self.assertRegex(said, f"{symptom}.*no data was changed")
+            self.change_secret(name, "Another-secret-of-2027-0123456789", *self.masters())
+            self.wait_until_whole()
+        self.assert_restores_the_cluster(self.add_an_order())
+
     def as_root(self, statement):
         """For a read-only server."""
         if self.is_mariadb:

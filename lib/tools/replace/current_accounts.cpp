@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/replace/current_accounts.h"
 
+#include "lib/base/cat.h"
 #include "lib/base/deadline.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/result.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
 #include "lib/config/option_file.h"
+#include "lib/db/cluster_authority.h"
 #include "lib/db/connection.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
@@ -15,9 +17,12 @@
 #include "lib/node/login_keeper.h"
 #include "lib/node/settings.h"
 #include "lib/tools/adapters/dump_questions.h"
+#include "lib/tools/adapters/tls/authority.h"
+#include "lib/tools/adapters/tls/digest.h"
 #include "lib/tools/copies/own_database.h"
 #include "lib/tools/setup/host_plan.h"
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <utility>
@@ -106,6 +111,28 @@ void ask_first_running_server(
     }
 }
 
+std::vector<std::string> authority_ids_in(const std::string& path)
+{
+    constexpr std::string_view begin = "-----BEGIN CERTIFICATE-----";
+    const auto text = read_whole_file(path);
+    std::vector<std::string> ids;
+    for (auto at = text.find(begin); at != std::string::npos; at = text.find(begin, at + 1)) {
+        if (const auto found = tls::find_authority(std::string_view(text).substr(at))) {
+            ids.push_back(split(found->name).back());
+        }
+    }
+    return ids;
+}
+
+bool verifies_other_hosts(const copies::ThisHost& host, const mysql::Settings& settings)
+{
+    return std::ranges::any_of(host.roles.hosts, [&](const model::Host& other) {
+        const auto endpoint = mysql::endpoint_of(settings, other.name);
+        return other.name != host.name && endpoint && endpoint->tls == db::Tls::required &&
+               endpoint->tls_ca == db::trusted_authorities;
+    });
+}
+
 } // namespace
 
 Result<bool> has_site_table(db::Connection& connection)
@@ -152,6 +179,27 @@ read_current_accounts(const std::string& database, const std::vector<std::string
     }
     ask_first_running_server(*host, settings, accounts);
     return accounts;
+}
+
+Result<model::HostCredentials>
+read_host_credentials(const copies::ThisHost& host, std::string_view salt)
+{
+    constexpr std::size_t digest_length = 6;
+    const auto settings = mysql::configured_settings(host.roles.definition);
+    const auto logins = mysql::read_accounts(settings);
+    RETURN_IF_ERROR(logins);
+    const std::vector<std::string> parts{
+        std::string(salt),
+        logins->agent.user,
+        logins->agent.password,
+        logins->replication.user,
+        logins->replication.password};
+    const auto own = authority_ids_in(db::certificate_path);
+    return model::HostCredentials{
+        .accounts = tls::digest_of(join(parts, "\n")).substr(0, digest_length),
+        .authority = own.empty() ? "" : own.front(),
+        .trusted = verifies_other_hosts(host, settings) ? authority_ids_in(db::trusted_authorities)
+                                                        : std::vector<std::string>()};
 }
 
 } // namespace mmm::replace

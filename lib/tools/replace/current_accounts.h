@@ -6,11 +6,14 @@
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
 #include "lib/tools/adapters/dump_questions.h"
+#include "lib/tools/copies/own_database.h"
+#include "lib/tools/model/copies/host_credentials.h"
 #include "lib/tools/model/copies/restored_accounts.h"
 
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace mmm::replace {
@@ -35,5 +38,10 @@ Result<> read_running_accounts(db::Connection& connection, CurrentAccounts& acco
 /// Errors: those of copies::read_this_host().
 Result<CurrentAccounts>
 read_current_accounts(const std::string& database, const std::vector<std::string>& former_users);
+
+/// Returns what the other hosts must agree with. `salt` names the restore. Errors: those of
+/// mysql::read_accounts().
+Result<model::HostCredentials>
+read_host_credentials(const copies::ThisHost& host, std::string_view salt);
 
 } // namespace mmm::replace

@@ -26,6 +26,7 @@ mmm_unit_test(model_copies_test
     SOURCES model/copies/backup_set_test.cpp model/copies/copy_position_test.cpp model/copies/copy_way_test.cpp
         model/copies/restore_plan_test.cpp model/copies/transfer_state_test.cpp
         model/copies/archive_outline_test.cpp model/copies/long_work_test.cpp model/copies/restored_accounts_test.cpp
+        model/copies/host_credentials_test.cpp
     LIBRARIES mmm_tools_model)
 mmm_unit_test(model_chores_test
     SOURCES model/compare/comparison_test.cpp model/control/quarantine_end_test.cpp model/report/redaction_test.cpp model/stranded/stranded_test.cpp

@@ -34,6 +34,14 @@ void list_transfer_fields(auto& table, auto& state)
     table.field("port", state.port);
     table.field("fingerprint", state.fingerprint);
     table.field("message", state.message, FieldFormat{encode_field, decode_field});
+    table.field_if_set("accounts", state.credentials.accounts);
+    table.field_if_set("authority", state.credentials.authority);
+    table.field_if_set(
+        "trusted",
+        state.credentials.trusted,
+        FieldFormat{
+            [](const std::vector<std::string>& ids) { return join(ids, ","); },
+            [](std::string_view text) { return split(text, ","); }});
 }
 
 /// "12.4" of a number of tenths.

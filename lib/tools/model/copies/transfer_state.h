@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/tools/model/copies/host_credentials.h"
 
 #include <cstdint>
 #include <optional>
@@ -39,6 +40,8 @@ struct TransferState {
     std::string fingerprint = {};
     /// Of failed: why, and what became of the host. Of the others: what it waits for, if anything.
     std::string message = {};
+    /// Only while a host prepares a restore of the cluster.
+    HostCredentials credentials = {};
 
     /// One line for a node attribute.
     [[nodiscard]] std::string to_text() const;
