@@ -126,7 +126,7 @@ that everybody may read or write are refused.
 	restarted only for what cannot wait, such as a binary log.
 
 	On the machine of the third vote it only allows pcs to log in, starts corosync-qnetd on a quorum device, and takes the secrets
-	that the machine does not need, the comments and the sections <server> out of cluster.conf.
+	that the machine does not need, the comments and the <server> sections out of cluster.conf.
 
 *cluster*
 	Joins the hosts to a cluster with *pcs*(8), adds the quorum device and enables sbd if cluster.conf has them, starts

@@ -88,7 +88,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	involved; it needs no cluster. An existing file is not replaced.
 
 	Of /etc/mmm-ha it includes only cluster.conf. In that file, MySQL-MMM's files, corosync.conf, the CIB and the server's options,
-	comments are left out, and each value that is not known to be harmless becomes "[removed]". The logs lose these values, those of the
+	comments are left out, and each value that is not known to be harmless becomes "[removed]". The logs are stripped of these values, the values in the
 	other files in /etc/mmm-ha, the paths of URLs, and the rest of each line after a word like "password" or "IDENTIFIED BY".
 	Each message of the server's log ends where a row or a statement begins. Names of hosts, accounts and tables remain, and so do
 	addresses and whatever your own programs have written into Pacemaker's log.
