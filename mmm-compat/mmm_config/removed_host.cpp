@@ -31,7 +31,7 @@ Result<> check_identity(const std::string& name, HostShell& shell)
     const auto called = shell.run(name, "uname -n");
     RETURN_IF_ERROR(called);
     if (!is_called(trim(called->text), name)) {
-        return Error{Errc::refused, "another host has answered at its address"};
+        return Error{Errc::refused, "a different host answered at its address"};
     }
     const auto theirs = shell.run(name, cat("cat ", corosync_path));
     RETURN_IF_ERROR(theirs);
@@ -128,7 +128,7 @@ std::vector<std::string> delete_secrets_on(
                 removed.name,
                 " still has the cluster's passwords and keys (",
                 kept.error().message,
-                "). On that host, save what only it has in ",
+                "). On that host, save any files that exist only there in ",
                 shared_directory,
                 ", then run: pcs cluster destroy; rm -rf ",
                 shared_directory,

@@ -350,12 +350,12 @@ private:
         }
         if (!held) {
             log::error(
-                cat("could not hold back the clients, so commits that no replica has can be "
+                cat("could not block the clients, so commits that no replica has can be "
                     "confirmed: ",
                     held.error().message));
         } else if (!renew_hold_at_) {
             log::warning(
-                "no replica receives the binary log: holding back the clients, so that no commit "
+                "no replica receives the binary log: blocking the clients, so that no commit "
                 "is confirmed without one");
         }
         renew_hold_at_ = Deadline::after(hold_renewal);
@@ -381,10 +381,10 @@ private:
         const auto released = can_hold_ ? mysql::release_clients(settings_.port) : Result<>();
         if (released) {
             mysql::wake_held_clients(settings_.port);
-            log::notice("the clients are no longer held back");
+            log::notice("the clients are no longer blocked");
         } else {
             log::warning(
-                cat("the clients may be held back for up to ",
+                cat("the clients may stay blocked for up to ",
                     mysql::hold_lifetime.count(),
                     " s more: ",
                     released.error().message));

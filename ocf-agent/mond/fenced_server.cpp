@@ -34,7 +34,8 @@ void FencedServerStopper::stop(pid_t server)
          .has_started = has_started,
          .has_tcp_sockets = mysql::has_network_connection(server)});
     if (step == model::FencedServerStep::kill) {
-        log::error("the server of this fenced host has not stopped serving in time: killing it");
+        log::error(
+            "the server of this fenced host did not stop serving clients in time: killing it");
         mysql::end_supervisor(server);
         log::failure(
             mysql::kill_server(settings_, server, Deadline::after(model::renewal_interval)));

@@ -201,7 +201,7 @@ look_inside(const ocf::Call& call, const Settings& settings, db::Server& server,
             call.environment, call.parameters, call.deadline.minus(call.environment.timeout / 3)};
         tend_host(sooner, settings, server, self);
     } else if (!self.facts->read_only && call.environment.promotable) {
-        check_report_of_writer(call);
+        check_report_of_writer(call, settings);
     }
     if (self.facts->read_only && call.environment.expects_promoted()) {
         return judge_closed_writer(call, settings);

@@ -102,9 +102,9 @@ def nft_hangs_when_a_hold_should_end(scene):
         scene.shell(node, f"{library}; mkfifo $library.new; mv --backup $library.new $library")
 
     with a_short_hold(scene):
-        released = scene.lab("logs", scene.writer_).count("no longer held back")
+        released = scene.lab("logs", scene.writer_).count("no longer blocked")
         replace_nft(scene.writer_)
-    scene.logs(scene.writer_, "no longer held back", 15, before=released)
+    scene.logs(scene.writer_, "no longer blocked", 15, before=released)
     scene.writes_go_on()
     replace_nft(scene.other)
     scene.control("restart", scene.other)

@@ -5,9 +5,6 @@ import contextlib
 
 from faults.scenario import BOTH, scenario
 
-# A restart of Pacemaker erases the writer's score, so a switchover may follow the end of the maintenance.
-AFTER_A_RESTART = range(0, 2)
-
 
 @contextlib.contextmanager
 def writer_in_maintenance(scene):
@@ -20,30 +17,33 @@ def writer_in_maintenance(scene):
     scene.wait(f"node={scene.writer_}:maintenance")
     scene.writes_for(3)
     yield
-    scene.wait_for("Pacemaker to know the writer again",
-                   lambda: f"Promoted {scene.writer_}" in scene.run_on("slave1", "crm_mon", "-1"), 60)
+    scene.wait_for("the writer's score", lambda: scene.attribute(scene.writer_, "master-mysql") == "1000", 60)
+    scene.run_on("slave1", "crm_resource", "--wait", "--timeout", "60")
     scene.writes_for(5)
     assert openings() == before, f"{scene.other} was made writable"
     for replica in (scene.other, "slave1"):
         scene.assert_replicates(replica, scene.writer_)
     scene.run_on(scene.writer_, "pcs", "node", "unmaintenance", scene.writer_)
+    scene.writes_for(3)
 
 
 def restart_pacemaker(scene):
     scene.run_on(scene.writer_, "pacemakerd", "--shutdown")
     scene.wait_for("Pacemaker's end", lambda: not scene.shell(scene.writer_, "pgrep -x pacemakerd || true"), 60)
     scene.writes_for(3)
+    probes = scene.lab("logs", scene.writer_).count("Result of probe operation for mysql")
     scene.run_on(scene.writer_, "systemctl", "start", "pacemaker")
+    scene.logs(scene.writer_, "Result of probe operation for mysql", before=probes)
 
 
-@scenario(moves=AFTER_A_RESTART, servers=BOTH, longest=5)
+@scenario(servers=BOTH, longest=5)
 def pacemaker_restarts_in_node_maintenance(scene):
     """As for an upgrade of its packages. Pacemaker promotes the other master before it has probed the writer."""
     with writer_in_maintenance(scene):
         restart_pacemaker(scene)
 
 
-@scenario(moves=AFTER_A_RESTART, longest=15)
+@scenario(longest=15)
 def pacemaker_restarts_on_a_writer_that_the_candidate_cannot_reach(scene):
     """A firewall rejects the other master's logins. A refused connection is no evidence of a stopped server."""
     with writer_in_maintenance(scene):

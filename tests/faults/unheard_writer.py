@@ -40,7 +40,7 @@ def missing_on(scene, node, writes):
 
 
 def count_holds(scene):
-    return scene.lab("logs", scene.writer_).count("no longer held back")
+    return scene.lab("logs", scene.writer_).count("no longer blocked")
 
 
 @scenario(moves=1, lab=BY_LEASE, longest=7)

@@ -122,7 +122,9 @@ PromotionChoice decide_promotion(
     if (may_wait && may_pass) {
         return {Next::wait, std::move(decision)};
     }
-    auto work = find_unapplied(*inputs.self.facts, now);
+    // Beside a writer that goes on writing there is always something to apply.
+    auto work = inputs.rules.possible_writer.empty() ? find_unapplied(*inputs.self.facts, now)
+                                                     : std::nullopt;
     return {work ? Next::put_off : Next::refuse, std::move(decision), std::move(work)};
 }
 

@@ -11,6 +11,8 @@
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
+#include "lib/node/term_store.h"
+#include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <chrono>
@@ -87,15 +89,18 @@ std::string reported_state(const AgentState& state, const std::string& name)
     return found == state.published.end() ? "" : found->second;
 }
 
-void report_if_forgotten(
+/// Returns true if the cluster had forgotten the report.
+bool report_if_forgotten(
     const ocf::Call& call, const std::string& name, const std::string& reported)
 {
     const cluster::PacemakerTools tools;
     const auto known = tools.read_transient_attribute(
         name, call.environment.node, call.deadline.within(tool_budget));
-    if (known && *known != reported) {
+    const bool is_forgotten = known && *known != reported;
+    if (is_forgotten) {
         have_all_written(call, tools);
     }
+    return is_forgotten;
 }
 
 } // namespace
@@ -120,13 +125,22 @@ void check_report(const ocf::Call& call)
     }
 }
 
-void check_report_of_writer(const ocf::Call& call)
+void check_report_of_writer(const ocf::Call& call, const Settings& settings)
 {
     const auto name = model::attribute_name("state", call.environment.resource);
     const auto state = read_agent_state(call.environment.resource);
     const auto reported = reported_state(state, name);
-    if (!reported.empty() && !is_moving(state)) {
-        report_if_forgotten(call, name, reported);
+    const auto& node = call.environment.node;
+    if (reported.empty() || is_moving(state) || !report_if_forgotten(call, name, reported) ||
+        state.role.writer != node) {
+        return;
+    }
+    // No monitor runs in maintenance, and at its end Pacemaker demotes a writer without a score.
+    auto soon = call;
+    soon.deadline = call.deadline.within(tool_budget);
+    if (const auto term = TermStore(settings).read_last(soon.deadline);
+        term && *term && (*term)->writer == node) {
+        log::failure(claim_writers_score(soon));
     }
 }
 

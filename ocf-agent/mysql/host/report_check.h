@@ -4,6 +4,7 @@
 // attributes when the host's controller or attribute daemon exits.
 #pragma once
 
+#include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
 namespace mmm::mysql {
@@ -15,6 +16,6 @@ void check_report(const ocf::Call& call);
 
 /// The same check at once, for a probe that finds the writer. A restarted Pacemaker daemon begins
 /// with a probe, and without the writer's score the cluster would move the role.
-void check_report_of_writer(const ocf::Call& call);
+void check_report_of_writer(const ocf::Call& call, const Settings& settings);
 
 } // namespace mmm::mysql

@@ -15,7 +15,7 @@ Error unfinished_change(const std::string& symptom)
         Errc::refused,
         cat(symptom,
             ", so the restored cluster would have no writer. Finish the change with mmm_config "
-            "apply, or leave the outdated host out with pcs node standby HOST")};
+            "apply, or exclude the outdated host with pcs node standby HOST")};
 }
 
 } // namespace

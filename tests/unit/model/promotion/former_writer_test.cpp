@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/model/promotion/decide.h"
 #include "lib/model/promotion/former_writer.h"
 #include "tests/unit/model/promotion/promotion_scenario.h"
 
@@ -75,6 +76,15 @@ TEST(APossibleWriter, RefusesThePromotionEvenIfALossIsAccepted)
     EXPECT_THAT(
         to_text(plan_promotion(Host("m2").has("0-1-100").follows("m1"), {}, rules)),
         testing::StartsWith("refuse: m1 may still be writable"));
+}
+
+TEST(APossibleWriter, IsNoReasonToPostponeThePromotionForItsTransactions)
+{
+    PromotionInputs inputs{Host("m2").has("0-1-100").follows("m1"), {}, {}, true};
+    inputs.self.facts->link->received = Transactions::parse("0-1-101").value();
+    inputs.rules.possible_writer = describe_possible_writer("m1", {});
+    ASSERT_TRUE(find_unapplied(*inputs.self.facts, 0));
+    EXPECT_EQ(decide_promotion(inputs, {}, true, 0).next, PromotionChoice::Next::refuse);
 }
 
 } // namespace
