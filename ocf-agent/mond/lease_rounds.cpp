@@ -29,6 +29,8 @@ using model::LeaseMessage;
 
 /// Corosync refuses messages for a moment at each change of its members.
 constexpr std::chrono::milliseconds pause_while_corosync_is_busy{20};
+/// A renewal goes twice around the ring, and one slow link can make that longer than the interval.
+constexpr std::chrono::milliseconds longest_renewal = 5 * model::renewal_interval;
 /// `mmm_config apply` changes Corosync's times while it runs.
 constexpr std::chrono::seconds timing_interval{10};
 /// Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the server is
@@ -82,7 +84,7 @@ private:
 
     Result<> talk(bool is_wanted, Deadline next)
     {
-        const auto renewed = renew(is_wanted, next);
+        const auto renewed = renew(is_wanted, Deadline::after(longest_renewal));
         RETURN_IF_ERROR(renewed);
         if (*renewed || enforce_at_.passed()) {
             enforce();

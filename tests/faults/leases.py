@@ -200,6 +200,15 @@ def without_a_switch_mmm_mond_stands_still(scene):
     scene.writes_go_on()
 
 
+@by_lease(longest=1.5, servers=(MARIADB,))
+def without_a_switch_one_slow_link_trips_no_lease(scene):
+    """The slave's round trip grows to 200 ms, so a renewal takes longer than the interval between two."""
+    await_leases(scene)
+    scene.net("slave1", "delay", "100")
+    scene.writes_for(8)
+    scene.net("slave1", "heal")
+
+
 def without_a_switch_the_other_master_loses_its_power(scene):
     """It is fenced by its lease, and the writer goes on alone."""
     await_leases(scene)

@@ -7,7 +7,7 @@ import subprocess
 
 from faults.cancels import a_short_hold, histories, only_clients_reach
 from faults.host import switch_on
-from faults.leases import BY_LEASE, await_failover, await_leases, await_return
+from faults.leases import BY_LEASE, await_leases, await_return
 from faults.outsider import outsider, password
 from faults.promise import acknowledging_replicas, let_acknowledge
 from faults.scenario import BOTH, LOSSLESS, scenario
@@ -39,6 +39,10 @@ def missing_on(scene, node, writes):
     return [int(line[2]) / 1e6 for line in lines if line[0] == "ack" and line[1] not in present]
 
 
+def await_promotion(scene):
+    scene.wait_for("the failover", lambda: scene.sql(scene.other, "SELECT @@read_only") == "0", 60)
+
+
 def count_holds(scene):
     return scene.lab("logs", scene.writer_).count("no longer blocked")
 
@@ -47,6 +51,7 @@ def count_holds(scene):
 def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
     """Statements take 0.9 s and are cancelled after 1 s, so each commit waits for only 0.1 s. None is lost."""
     await_leases(scene)
+    scene.run.stop()  # a commit that queues behind another waiting one cannot be cancelled
     scene.sql(scene.writer_, "CREATE OR REPLACE TABLE app.orders (id INT PRIMARY KEY, slept INT)")
     confirmed = pathlib.Path(scene.folder, "confirmed")
     argv = [PROGRAM, "client", "--", "/usr/bin/python3", "-c", SLOW_CLIENTS, WRITER_IP, password(scene, "app")]
@@ -55,9 +60,10 @@ def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
         try:
             scene.wait_for("slow commits", lambda: len(confirmed.read_text().split()) > 20)
             with only_clients_reach(scene, scene.writer_):
-                await_failover(scene)
+                await_promotion(scene)
         finally:
             clients.terminate()
+    scene.start_client()
     lost = set(confirmed.read_text().split()) - set(scene.sql(scene.other, "SELECT id FROM app.orders").split())
     assert not lost, lost
     await_return(scene, scene.writer_)
@@ -91,7 +97,7 @@ def commits_that_only_an_external_replica_has_are_recovered(scene):
         stranger.receive_from(scene.writer_)
         scene.wait_for("the external replica", lambda: acknowledging_replicas(scene) == 3)
         with only_clients_reach(scene, scene.writer_):
-            scene.wait_for("the failover", lambda: scene.sql(scene.other, "SELECT @@read_only") == "0", 60)
+            await_promotion(scene)
     writes.stop()
     scene.start_client()
     assert missing_on(scene, scene.other, writes)
