@@ -34,8 +34,8 @@ constexpr std::chrono::milliseconds longest_renewal = 5 * model::renewal_interva
 /// `mmm_config apply` changes Corosync's times while it runs.
 constexpr std::chrono::seconds timing_interval{10};
 /// Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the server is
-/// gone.
-constexpr std::chrono::seconds time_for_a_stop{20};
+/// gone. Pacemaker may need 20 s (dc-deadtime) to elect the coordinator that orders the stop.
+constexpr std::chrono::seconds time_for_a_stop{30};
 
 class LeaseRounds {
 public:
