@@ -16,6 +16,7 @@ namespace {
 TEST(ARealConnection, IsFoundAgainEachTimeUntilItHasEnded)
 {
     const Fd listener(::socket(AF_INET, SOCK_STREAM, 0));
+    ASSERT_GE(listener.get(), 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -27,6 +28,7 @@ TEST(ARealConnection, IsFoundAgainEachTimeUntilItHasEnded)
     std::vector<Fd> clients;
     for (int i = 0; i < 2; ++i) {
         const auto& client = clients.emplace_back(::socket(AF_INET, SOCK_STREAM, 0));
+        ASSERT_GE(client.get(), 0);
         const linger reset_at_close{1, 0};
         ::setsockopt(client.get(), SOL_SOCKET, SO_LINGER, &reset_at_close, sizeof(reset_at_close));
         ASSERT_EQ(::connect(client.get(), generic, size), 0);
