@@ -111,7 +111,11 @@ TEST(AQuorumDevice, KeepsNoSecret)
     const auto text = description_text(cluster, {"secret-a", "secret-r", "secret-c", long_secret});
     FakeHost host;
     host.host_name = "arbiter";
-    host.files = {{"/usr/bin/corosync-qnetd", ""}, {"/etc/mmm-ha/cluster.conf", text}};
+    host.files = {
+        {"/usr/bin/corosync-qnetd", ""},
+        {"/etc/mmm-ha/cluster.conf", text},
+        {"/etc/mmm-ha/credentials.cnf", "secret-a"},
+        {"/etc/mmm-ha/monitor.cnf.old", "secret-m"}};
     host.answers = {{"address show", std::string("2: eth0 inet 192.168.0.60/24 scope global\n")}};
 
     const auto outcome = prepare_third_vote(
@@ -119,6 +123,10 @@ TEST(AQuorumDevice, KeepsNoSecret)
 
     EXPECT_EQ(outcome.exit_status, exit_done);
     EXPECT_THAT(host.input_of("<host M1>"), AllOf(HasSubstr("arbiter"), Not(HasSubstr("secret-"))));
+    EXPECT_THAT(
+        host.commands(),
+        testing::IsSupersetOf(
+            {"rm --force /etc/mmm-ha/credentials.cnf", "rm --force /etc/mmm-ha/monitor.cnf.old"}));
 }
 
 } // namespace
