@@ -58,6 +58,7 @@ def _overlays(lab, name):
 def _config(lab, name):
     kind = servers.of(lab.topology, None if name == CLIENT.name else name)
     bound = [*BOUND, layout.data_mount(lab, name)]
+    speed = lab.topology.housekeeping
     return {
         "hostname": name,
         "cluster": name in [host.name for host in lab.topology.members],
@@ -69,6 +70,7 @@ def _config(lab, name):
         "overlays": _overlays(lab, name),
         "binds": [{"source": lab.node_path(name, "own") + path, "target": path} for path in bound],
         "disks": layout.disks(lab, name),
+        "environment": {"MMM_HOUSEKEEPING_SPEED": str(speed)} if speed != 1 else {},
         "home": lab.node_path(name, "home"),
     }
 

@@ -60,6 +60,13 @@ def _positive(text):
     return value
 
 
+def _factor(text: str) -> int:
+    value = int(text)
+    if value < 1:
+        raise ValueError(text)
+    return value
+
+
 def _add_up(commands):
     up = commands.add_parser("up", help="start a cluster")
     up.add_argument("--nodes", type=_names)
@@ -73,6 +80,7 @@ def _add_up(commands):
     up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
     up.add_argument("--timing", choices=("quick", "product"), default="quick")
     up.add_argument("--fencing", choices=("power", "lease", "both"), default="power")
+    up.add_argument("--housekeeping", type=_factor, default=1, metavar="N")
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--beside", metavar="LAB")
     up.add_argument("--no-configure", action="store_true")
@@ -159,7 +167,8 @@ def _up(lab, options):
                             options.durability, options.param, options.my_cnf, options.system).with_layout(options.layout)
     if files and options.third_vote:
         raise UsageError("MMM's files have no third vote")
-    wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing, fencing=options.fencing)
+    wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing, fencing=options.fencing,
+                                 housekeeping=options.housekeeping)
     if options.beside:
         if files or Lab(options.beside, lab.base).topology.beside:
             raise UsageError("--beside wants a lab with the usual addresses, and cannot have --config")

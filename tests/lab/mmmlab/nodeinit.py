@@ -25,6 +25,7 @@ OPEN_FILES = 1024
 ENV = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8",
        "PCMK_logfacility": "none", "PCMK_logpriority": "info"}
 UNITS = "/etc/lab-units"  # see tests/lab/systemctl
+UNIT_ENVIRONMENT = "/run/lab-environment"  # see tests/lab/systemctl
 # What systemd's tmpfiles would have made: (path, mode, owner, group)
 RUN_DIRS = [
     ("/run/lock", 0o1777, "root", "root"), ("/run/user", 0o755, "root", "root"),
@@ -106,6 +107,13 @@ def name_the_boot():
     mount("--bind", path, kernels)
 
 
+def set_daemon_environment(variables: dict[str, str]) -> None:
+    """For the daemons of this boot, and for those that systemctl starts later."""
+    ENV.update(variables)
+    with open(UNIT_ENVIRONMENT, "w", encoding="utf-8") as file:
+        file.writelines(f"export {name}={value}\n" for name, value in variables.items())
+
+
 def hold_servers_down(config):
     """A server that was stopped stays stopped over a power cycle."""
     if os.path.exists(config["hold_mark"]):
@@ -172,6 +180,7 @@ def main():
     mount_own_trees(config)
     mount_volatile(config)
     name_the_boot()
+    set_daemon_environment(config.get("environment", {}))
     hold_servers_down(config)
     sign_on(config["pid_file"], host_pid)
     if config["cluster"]:
