@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/housekeeping.h"
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/wait.h"
@@ -224,16 +225,17 @@ void run_slow_checks(const ocf::Call& call, mysql::Settings settings)
         // A new account takes a moment to replicate.
         {{"application", "whether the application could log in here", candidate, 20s, 15s, 20s, 5s, true},
          bind_front(&ClientTries::compare_ways_in, &tries)},
-        {{"accounts", "when passwords and certificates expire", any, 30s, 30s, 5s, 15s},
+        {{"accounts", "when passwords and certificates expire", any, housekeeping_interval(30s), 30s, 5s, 15s},
          bind_front(&OwnAccounts::run, &accounts)},
         // A host that does not answer may be going down right now.
-        {{"logins", "the logins that a failover needs", any, 30s, 60s, 5s, 15s, true},
+        {{"logins", "the logins that a failover needs", any, housekeeping_interval(30s), 60s, 5s, 15s, true},
          bind_front(check_logins, settings)},
         {{"engines", "the tables' engines", any, 15min, 60s}, bind_front(check_engines, settings)},
         {{"lease", "the lease against Corosync's token", master, 15min, 5s}, bind_front(check_lease, settings)},
         {{"nftables", "whether clients can be held back", master, 15min, 5s}, bind_front(check_nftables, settings)},
-        {{"drift", "whether its settings differ", any, 20s, 10s}, bind_front(&SettingsReport::run, &variables)},
-        {{"backups", "the age of the backups", any, 20s, 10s}, report_backups},
+        {{"drift", "whether its settings differ", any, housekeeping_interval(20s), 10s},
+         bind_front(&SettingsReport::run, &variables)},
+        {{"backups", "the age of the backups", any, housekeeping_interval(20s), 10s}, report_backups},
         {{"history", "the other hosts' history", any, 30s, 30s}, without_doubts(share_history)},
         {{"archive", "old saved binary logs", any, 15min, 60s},
          without_doubts([&](const ocf::Call&) { mysql::expire_copies(settings.resource); })}});

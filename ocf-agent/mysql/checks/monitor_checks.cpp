@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
+#include "lib/base/housekeeping.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/checks/check_runner.h"
@@ -87,7 +88,7 @@ void run_monitor_checks(
         &model::Doubt::trouble);
     run_if_due(
         call,
-        {{"variables", "the server's settings", any, 30s, 30s},
+        {{"variables", "the server's settings", any, housekeeping_interval(30s), 30s},
          [&](const ocf::Call&) {
              reopen_rotated_logs(settings);
              if (const auto pid = find_server(settings)) {
