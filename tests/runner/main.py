@@ -15,6 +15,7 @@ from runner import lists
 from runner.record import Record, digest_of_files
 from runner.results import FAILED, NOT_RUN, RED, UNFINISHED, exit_status, say, summary
 from runner.steps import LANES, BuildFailed, Scope, interrupt_on_signals
+from support.machine import CpuClock
 from support.waiting import PATIENCE
 
 WORDS = {**lists.LISTS, **lists.KINDS}
@@ -67,7 +68,8 @@ def record_of(options):
 
 def run_one(step, scope, record):
     journal = record.journal(step)
-    step.run(scope, journal)
+    with record.timing(step):
+        step.run(scope, journal)
     if not any(result.outcome == NOT_RUN for result in journal.read()):
         record.finish(step)
 
@@ -87,7 +89,8 @@ def run(steps, scope, record):
                 continue
             say(f"== {step.name}" + (", in the background" if step.in_background else ""))
             if step.in_background:
-                step.build(scope, record.journal(step))  # two builds must not meet in one folder
+                with record.timing(step):
+                    step.build(scope, record.journal(step))  # two builds must not meet in one folder
                 process = multiprocessing.get_context("fork").Process(target=run_nicely, args=(step, scope, record))
                 process.start()
                 background.append(process)
@@ -101,13 +104,25 @@ def run(steps, scope, record):
             process.join()
 
 
-def conclude(steps, record):
+def times_table(steps, record):
+    rows = [(step.name + (" (in the background)" if step.in_background else ""), *record.times(step)) for step in steps]
+    lines = ["minutes  processor minutes",
+             *(f"{seconds / 60:7.1f}  {cpu_seconds / 60:17.1f}  {name}" for name, seconds, cpu_seconds in rows),
+             f"{'':7}  {sum(cpu_seconds for _, _, cpu_seconds in rows) / 60:17.1f}  in all"]
+    with contextlib.closing(CpuClock()) as clock:
+        if not clock.counts_labs:
+            lines.append("The processor time of labs is missing, because the kernel refuses perf_event_open(2).")
+    return "\n".join(lines)
+
+
+def conclude(steps, record, is_release=False):
     """Prints the closing lines, and returns the exit status."""
     results = [result for step in steps for result in record.journal(step).read()]
     unfinished = [step.name for step in steps if not record.is_finished(step)]
+    say(times_table(steps, record))
     if unfinished:
         say(f"NOT FINISHED: {', '.join(unfinished)}. The same command with --resume goes on from here.")
-    say(summary(results))
+    say(summary(results, is_release))
     if unfinished:
         return RED if any(result.outcome == FAILED for result in results) else UNFINISHED
     return exit_status(results)
@@ -128,8 +143,8 @@ def main(argv):
         say("interrupted")
     except BuildFailed:
         pass  # it is among the results, and later steps would test old programs
-    say(f"== {(time.time() - began) / 60:.1f} minutes; each test's result and seconds are in {record.folder}")
-    return conclude(steps, record)
+    say(f"== {(time.time() - began) / 60:.1f} minutes; each test's result and times are in {record.folder}")
+    return conclude(steps, record, is_release="all" in options.words)
 
 
 if __name__ == "__main__":

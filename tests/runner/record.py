@@ -1,13 +1,16 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The folder in which a run keeps its results, and from which --resume goes on."""
+import contextlib
 import hashlib
 import os
 import pathlib
 import shutil
+import time
 
 from lint.tree import Tree
 from runner.results import Journal
+from support.machine import CpuClock
 
 CHANGED_BY_TESTS = ("tests/faults/ledger.tsv",)
 
@@ -37,6 +40,23 @@ class Record:
 
     def journal(self, step):
         return Journal(self.folder / f"{step.name}.jsonl")
+
+    @contextlib.contextmanager
+    def timing(self, step):
+        """Adds the seconds and processor seconds of the block to those of the step, even if it is interrupted."""
+        began = time.monotonic()
+        with contextlib.closing(CpuClock()) as clock:
+            try:
+                yield
+            finally:
+                with open(self.folder / f"{step.name}.times", "a", encoding="ascii") as file:
+                    file.write(f"{time.monotonic() - began:.1f} {clock.seconds():.1f}\n")
+
+    def times(self, step):
+        """Returns the step's seconds and processor seconds, with its builds and its parts before a --resume."""
+        path = self.folder / f"{step.name}.times"
+        figures = [float(word) for word in path.read_text().split()] if path.exists() else []
+        return sum(figures[::2]), sum(figures[1::2])
 
     def finish(self, step):
         (self.folder / f"{step.name}.done").touch()

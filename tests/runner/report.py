@@ -6,13 +6,16 @@ import time
 
 import pytest
 
-from runner.results import FAILED, NOT_RUN, PASSED, SKIPPED, Journal, Result, counts, say, show_failure
+from runner.results import (EXPECTED_FAILURE, FAILED, NOT_RUN, PASSED, SKIPPED, Journal, Result, counts, say,
+                            show_failure)
 from runner.selection import name_of
+from support.machine import lane_cpu_seconds
 from support.shared_lab import SecondStart
 
 PROGRESS_SECONDS = 60
 OUTPUT_LINES = 30  # of what a failed test has printed
 TOO_LATE = "the time that the command line allows is over"
+CPU_AT_START = pytest.StashKey()
 
 
 def pytest_addoption(parser):
@@ -31,15 +34,35 @@ def pytest_runtest_setup(item):
         pytest.skip(TOO_LATE)
 
 
-def result_of(reports):
-    """One result for a test's set-up, call and clean-up."""
-    name, seconds = name_of(reports[0].nodeid), round(sum(report.duration for report in reports), 2)
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol(item):
+    item.stash[CPU_AT_START] = lane_cpu_seconds()
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item):
+    """Runs in the lane; xdist sends the attribute along with the report."""
+    (yield).get_result().cpu_seconds = round(lane_cpu_seconds() - item.stash[CPU_AT_START], 2)
+
+
+def outcome_of(reports):
+    """Returns the outcome and its text."""
     if failures := [report.longreprtext for report in reports if report.failed]:
         printed = (reports[-1].capstdout + reports[-1].capstderr).splitlines()[-OUTPUT_LINES:]
-        return Result(name, FAILED, seconds, "\n".join([*printed, *failures]))
+        return FAILED, "\n".join([*printed, *failures])
+    if reasons := [report.wasxfail for report in reports if report.skipped and hasattr(report, "wasxfail")]:
+        return EXPECTED_FAILURE, reasons[0].removeprefix("reason: ")
     if reasons := [report.longrepr[2].removeprefix("Skipped: ") for report in reports if report.skipped]:
-        return Result(name, NOT_RUN if reasons[0] == TOO_LATE else SKIPPED, seconds, reasons[0])
-    return Result(name, PASSED, seconds, reports[-1].capstdout)
+        return NOT_RUN if reasons[0] == TOO_LATE else SKIPPED, reasons[0]
+    return PASSED, reports[-1].capstdout
+
+
+def result_of(reports):
+    """One result for a test's set-up, call and clean-up."""
+    outcome, text = outcome_of(reports)
+    seconds = round(sum(report.duration for report in reports), 2)
+    cpu_seconds = getattr(reports[-1], "cpu_seconds", None)  # a lane that has crashed reports none
+    return Result(name_of(reports[0].nodeid), outcome, seconds, text, cpu_seconds)
 
 
 class Report:
@@ -86,6 +109,8 @@ class Report:
         self._results.append(result)
         if result.outcome == FAILED:
             show_failure(result)
+        elif result.outcome == EXPECTED_FAILURE:
+            say(f"   {EXPECTED_FAILURE}: {result.name}: {result.text}")
         elif result.outcome == PASSED and result.name.startswith("faults/"):
             say(f"   {result.text.rstrip()}")
         if time.monotonic() - self._last_progress >= PROGRESS_SECONDS:

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """No false green: made-up tests go through the real pytest and ctest."""
+import contextlib
 import dataclasses
 import json
 import os
@@ -17,10 +18,11 @@ from faults.on_mysql import ALIKE_ON_MYSQL, ON_NEXT_MYSQL
 from faults.plan import fixed_plan
 from runner import lists, main
 from runner.record import Record
-from runner.results import FAILED, GREEN, NOT_RUN, PASSED, RED, SKIPPED, UNFINISHED, Journal, Result
+from runner.results import EXPECTED_FAILURE, FAILED, GREEN, NOT_RUN, PASSED, RED, SKIPPED, UNFINISHED, Journal, Result
 from runner.steps import BuildFailed, CTest, PyTest, Scope
 from support import shared_lab
 from support.lab_cluster import LabError
+from support.machine import CpuClock
 
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 ONE_LANE = Scope(lanes=1)
@@ -79,6 +81,55 @@ def test_an_exception_in_a_thread_is_red(step_with, record):
             thread.join()
         """)
     assert run(step, record) == (RED, {"test_thread": FAILED})
+
+
+def test_an_expected_failure_is_green_but_listed_and_no_skip(step_with, record, capsys):
+    step = dataclasses.replace(step_with("""
+        import pytest
+        def test_known(): pytest.xfail("the writer stays read-only")
+        """), may_skip=False)
+    assert run(step, record) == (GREEN, {"test_known": EXPECTED_FAILURE})
+    assert capsys.readouterr().out.splitlines()[-2:] == [
+        "expected failure: made/test_up.test_known: the writer stays read-only",
+        "0 passed, 0 failed, 0 skipped, 1 failed as expected"]
+    assert main.conclude([step], record, is_release=True) == GREEN
+    assert "a release may have no expected failure" in capsys.readouterr().out
+
+
+def test_an_expected_failure_does_not_hide_a_failed_clean_up(step_with, record):
+    step = step_with("""
+        import pytest
+        def test_known(request):
+            request.addfinalizer(lambda: 1 / 0)
+            pytest.xfail("known")
+        """)
+    assert run(step, record) == (RED, {"test_known": FAILED})
+
+
+def test_processor_time_includes_a_detached_process(step_with, record):
+    with contextlib.closing(CpuClock()) as clock:
+        if not clock.counts_labs:
+            pytest.skip("the kernel refuses perf_event_open")
+    step = step_with("""
+        import subprocess, sys
+        def test_busy():
+            busy = "import time\\nwhile time.process_time() < 0.6: pass"
+            subprocess.run(["setsid", "--fork", sys.executable, "-c", busy], stdout=subprocess.PIPE)
+        def test_idle(): pass
+        """)
+    run(step, record)
+    busy, idle = record.journal(step).read()
+    assert idle.cpu_seconds < 0.5 < busy.cpu_seconds < record.times(step)[1]
+
+
+def test_the_times_of_a_step_add_up_over_a_resumed_run(record):
+    step = CTest(name="made-up", label="unit")
+    with mock.patch("time.monotonic", side_effect=[0, 60, 100, 130]):
+        with pytest.raises(KeyboardInterrupt), record.timing(step):
+            raise KeyboardInterrupt
+        with record.timing(step):
+            pass
+    assert main.times_table([step], record).splitlines()[1].split() == ["1.5", "0.0", "made-up"]
 
 
 def step_of_ci(name):
