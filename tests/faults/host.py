@@ -3,6 +3,7 @@
 """Hosts lose their power, stand still, and come back."""
 import os
 
+from faults.forecasts import forecasts
 from faults.process import SERVERS
 from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
 from support.waiting import wait_until
@@ -23,12 +24,14 @@ def power_off_the_writers_host(scene):
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
+    assert scene.hosts()[scene.writer_][1:] == ("HARD_OFFLINE", []), scene.show()
     switch_on(scene, scene.writer_)
 
 
 @scenario(longest=8)
 def power_off_the_other_masters_host(scene):
     """The other master's host loses its power: the writer goes on as soon as the slave alone acknowledges."""
+    forecasts(scene, "survives", scene.other, writer=scene.writer_)
     scene.power(scene.other, "off")
     scene.wait(f"node={scene.other}:fenced")
     scene.writes_go_on()
@@ -38,6 +41,7 @@ def power_off_the_other_masters_host(scene):
 @scenario(longest=8)
 def power_off_a_slaves_host(scene):
     """A slave's host loses its power: the writer goes on as soon as the other master alone acknowledges."""
+    forecasts(scene, "survives", "slave1", writer=scene.writer_)
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
     scene.writes_go_on()
@@ -108,6 +112,7 @@ def cold_start_without_the_other_master(scene):
 @scenario(moves=range(0, 2), servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
+    forecasts(scene, "stops", scene.writer_, "slave1", quorum=False)
     scene.power(scene.writer_, "off")
     scene.power("slave1", "off")
     scene.wait("no-writer")
@@ -120,6 +125,7 @@ def power_off_writer_and_slave(scene):
 @scenario(moves=range(0, 2), longest=120)
 def power_off_both_replicas(scene):
     """The writer alone is left, without quorum and without anybody who acknowledges: it closes."""
+    forecasts(scene, "stops", scene.other, "slave1", quorum=False)
     scene.power(scene.other, "off")
     scene.power("slave1", "off")
     scene.wait("no-writer")

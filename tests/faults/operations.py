@@ -3,9 +3,15 @@
 """What operators do, and what happens while they do it."""
 from support.lab_cluster import LabError
 
+from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.process import FAULT_POINT
 from faults.scenario import BOTH, scenario
+
+
+def server_processes(scene):
+    """Each server's process id and the time of its start."""
+    return {node: scene.shell(node, "cat /run/mysqld/mysqld.pid; stat -c %Y /run/mysqld/mysqld.pid") for node in scene.nodes}
 
 
 @scenario(moves=1, servers=BOTH, longest=2, quick=True)
@@ -87,6 +93,7 @@ def standby_of_the_writers_node(scene):
     scene.run_on("slave1", "pcs", "node", "standby", scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.wait(f"mysqld={scene.writer_}:down")
+    scene.wait_for("the node in standby to have no role", lambda: not scene.hosts()[scene.writer_][2])
     scene.run_on("slave1", "pcs", "node", "unstandby", scene.writer_)
     scene.wait_back(scene.writer_)
 
@@ -94,12 +101,16 @@ def standby_of_the_writers_node(scene):
 @scenario(longest=1)
 def maintenance_mode_and_back(scene):
     """The cluster looks away and back again: no server is touched."""
+    scene.wait("settled")
+    before = server_processes(scene), scene.hosts()
     scene.run_on("M1", "pcs", "property", "set", "maintenance-mode=true")
     scene.run_on("M1", "crm_resource", "--refresh")
     scene.run_on("M1", "crm_resource", "--wait", "--timeout", "60")
     scene.writes_for(5)
     scene.run_on("M1", "pcs", "property", "unset", "maintenance-mode")
     scene.run_on("M1", "crm_resource", "--wait", "--timeout", "60")
+    scene.wait_until_whole()
+    assert (server_processes(scene), scene.hosts()) == before, "a server was restarted, or a role has moved"
 
 
 @scenario(moves=range(0, 2), longest=60)
@@ -120,6 +131,7 @@ def the_writer_dies_in_maintenance_mode(scene):
 def the_writer_dies_in_passive_mode(scene):
     """mmm_control set_passive: nobody is promoted; set_active: writes come back and nothing is lost."""
     scene.control("set_passive")
+    forecasts(scene, "stops", scene.writer_, says="PASSIVE")
     scene.kill(scene.writer_)
     scene.stays(5, "nobody opens", lambda: scene.sql(scene.other, "SELECT @@global.read_only") == "1")
     scene.control("set_active")
@@ -134,6 +146,7 @@ def the_writers_host_is_set_offline(scene):
     scene.control("set_offline", scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.wait(f"state={scene.writer_}:ADMIN_OFFLINE")
+    scene.wait_for("the host to have no role", lambda: scene.hosts()[scene.writer_][1:] == ("ADMIN_OFFLINE", []))
     set_online(scene, scene.writer_)
 
 
@@ -148,6 +161,7 @@ def the_writer_dies_while_the_other_master_is_offline(scene):
     """The other master was set offline: the writer's server dies and comes back as writer."""
     scene.control("set_offline", scene.other)
     scene.wait(f"state={scene.other}:ADMIN_OFFLINE")
+    forecasts(scene, "stops", scene.writer_, says=f"mmm_control set_online {scene.other}")
     scene.kill(scene.writer_)
     scene.wait(f"writer={scene.writer_}", 90)
     scene.writes_go_on()
@@ -168,10 +182,12 @@ def pacemaker_is_stopped_on_the_writers_node(scene):
 @scenario(moves=range(0, 3), longest=60)
 def the_database_is_restarted_by_pcs(scene):
     """pcs resource restart of the database: everything stops and comes back."""
+    before = server_processes(scene)
     scene.run_on("M1", "pcs", "resource", "restart", "mysql-clone")
     for node in scene.nodes:
         scene.wait_back(node)
     scene.writes_go_on()
+    assert not before.items() & server_processes(scene).items(), "a server was not restarted"
 
 
 @scenario(longest=2)
@@ -263,6 +279,7 @@ def a_move_without_the_slave(scene):
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
     scene.writes_go_on()
+    forecasts(scene, "stops", scene.writer_, quorum=False)
     scene.control("move_role", "writer", scene.other)
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()

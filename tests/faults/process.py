@@ -1,12 +1,15 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Servers and daemons are killed, stopped and frozen."""
+import re
+
 from faults.scenario import BOTH, scenario
 from faults.scene import LabError
 
 FAULT_POINT = "/run/mmm-ha/mysql-mysql.fault"  # ends the agent before a step (tests/cluster/test_fault_points.py)
 STEPS = 4  # both a promotion and a demotion have as many, whatever the server
 SERVERS = ("mariadbd", "mysqld")
+FAILED_MONITOR = r"Result of (?:asyncmon|monitor) operation for mysql on \w+: (?:error|not running)"
 LEFT_DOWN = "Not respawning .* subdaemon until cluster returns"
 
 
@@ -17,6 +20,12 @@ def kill_the_writers_server(scene):
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
+
+    def is_shown():
+        status = scene.status()
+        sources = {host["source"] for host in status["hosts"] if host["name"] != scene.other}
+        return (status["writer"], status["failover"]["to"], sources) == (scene.other, scene.writer_, {scene.other})
+    scene.wait_for("status to show the new writer, its replicas and the next failover", is_shown, 60)
 
 
 def kill_a_replica(scene, node):
@@ -97,12 +106,16 @@ def kill_the_old_writer_while_it_recovers(scene):
 @scenario(longest=2)
 def kill_the_watching_daemon(scene):
     """SIGKILL to mmm_mond on every host, five times: nothing happens but that it comes back."""
+    def failures():
+        return len(re.findall(FAILED_MONITOR, scene.lab("logs")))
+    before = failures()
     for _ in range(5):
         for node in scene.nodes:
             scene.signal(node, "KILL", "mmm_mond")
         scene.writes_go_on()
     for node in scene.nodes:
         scene.wait_for(f"{node} has its daemon back", lambda node=node: scene.shell(node, "pgrep -x mmm_mond || true").strip())
+    assert failures() == before, "Pacemaker has recorded a failure of a server"
 
 
 @scenario(moves=1, longest=15)

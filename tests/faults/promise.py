@@ -8,6 +8,7 @@ import pathlib
 import re
 import time
 
+from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.outsider import outsider
 from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, scenario
@@ -92,6 +93,7 @@ def a_replica_outside_acknowledges(scene):
         scene.note(f"told after {time.monotonic() - began:.0f} s")
         has_a_doubt(scene, scene.writer_, "gap")  # `why` has it from the term's record, which is written first
         assert "outside the cluster" in scene.show()
+        forecasts(scene, "stops", scene.writer_, says="a replica outside the cluster")
         scene.cut_replication(scene.writer_, scene.other, "slave1")
         scene.writes_for(1)
         scene.power(scene.writer_, "off")
@@ -156,6 +158,7 @@ def a_delayed_slave(scene):
     waits for it, and it follows the next writer with its delay."""
     change_link(scene, "slave1", "MASTER_DELAY=3600")
     becomes_a_bystander(scene, "delayed by 3600 s")
+    forecasts(scene, "stops", scene.other, says="slave1 is a bystander")
     lose_the_writer_while_only_the_slave_receives(scene, lambda: commits_wait(scene))
     scene.wait(f"replicates=slave1:{scene.other}")
     assert "SQL_Delay: 3600" in scene.sql("slave1", "SHOW SLAVE STATUS\\G")
@@ -196,6 +199,8 @@ def two_writers_are_lost_in_turn(scene):
     def next_writer():
         return next((host for host, (_, _, roles) in scene.hosts().items() if f"writer({WRITER_IP})" in roles and host not in lost), None)
 
+    forecasts(scene, "survives", "slave1", "slave2", writer=scene.writer_)
+    forecasts(scene, "stops", scene.writer_, "slave2", proof="refused", says="slave2 does not answer and may hold")
     for _ in range(2):
         lost.append(scene.writer())
         scene.power(lost[-1], "off")

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Replication that breaks, transactions that only one host has, servers that must not be promoted."""
+import json
+import re
+
 from faults.host import switch_on
 from faults.process import SERVERS
 from faults.process import freeze_the_writers_server
@@ -55,6 +58,7 @@ def the_candidate_gets_the_rest_from_the_slave(scene):
     scene.wait(f"writer={scene.other}")
     scene.heal_replication(scene.other)
     scene.writes_go_on()
+    scene.assert_replicates("slave1", scene.other)
     switch_on(scene, scene.writer_)
 
 
@@ -90,6 +94,7 @@ def restarted_with_unapplied_relay_log(scene, how):
     scene.wait(f"writer={scene.other}", 120)
     scene.heal_replication("slave1")
     scene.writes_go_on()
+    scene.assert_replicates("slave1", scene.other)
     switch_on(scene, scene.writer_)
 
 
@@ -211,12 +216,26 @@ def a_replica_is_pointed_at_another_source(scene):
 def available_a_writer_that_went_on_alone_is_lost(scene):
     """durability=available: no replica hears of the writer, it goes on alone and its host is lost: what is missing is
     reported when it is back, with its number."""
+    def history(node):
+        return json.loads(scene.control("history", "--json", node=node))
+
+    def has_new_loss(node):
+        return any(loss["fate"] == "quarantined" and loss not in earlier for loss in history(node)["losses"])
+
+    earlier = [loss for node in scene.nodes for loss in history(node)["losses"]]
+    own_rows = f"SELECT COUNT(*) FROM app.writes WHERE server = {scene.sql(scene.writer_, 'SELECT @@server_id')}"
     scene.cut_replication(scene.writer_, scene.other, "slave1")
     scene.writes_for(3)
     scene.power(scene.writer_, "off")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     switch_on(scene, scene.writer_)
+    assert f"{scene.writer_} does not answer and may have committed" in scene.control("history", "--last", "1", node=scene.other)
+    scene.wait_for("the loss in every history", lambda: all(map(has_new_loss, scene.nodes)), 60)
+    assert scene.hosts()[scene.writer_][1:] == ("AWAITING_RECOVERY", []), scene.show()
+    assert int(scene.sql(scene.writer_, own_rows)) > int(scene.sql(scene.other, own_rows)), "its own rows are gone"
+    link = scene.sql(scene.writer_, scene.in_dialect("SHOW REPLICA STATUS\\G"))
+    assert not re.search("_(IO|SQL)_Running: (Yes|Connecting)", link), link
 
 
 @scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15, keeps_all=True)

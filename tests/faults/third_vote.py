@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Two hosts and a third vote: the cuts and power losses of three hosts, with a quorum device and with a node that only votes."""
 from faults import host, network
+from faults.forecasts import forecasts
 from faults.scenario import AVAILABLE, enter_again
 from mmmlab.topology import ARBITER
 
@@ -32,6 +33,8 @@ def cut_off_the_arbiter(scene):
 
 def power_off_the_arbiter(scene):
     """The third vote loses its power: the hosts go on."""
+    if ARBITER in scene.run_on(scene.writer_, "crm_node", "--list"):  # a quorum device is not a node
+        forecasts(scene, "survives", ARBITER, writer=scene.writer_)
     scene.power(ARBITER, "off")
     await_its_loss(scene)
     scene.writes_for(12)
@@ -43,6 +46,7 @@ def power_off_arbiter_and_other_master(scene):
     """The writer has one vote of three, and closes; with the third vote back it opens again."""
     scene.power(ARBITER, "off")
     await_its_loss(scene)
+    forecasts(scene, "stops", scene.other, quorum=False)
     scene.power(scene.other, "off")
     scene.wait("no-writer")
     scene.power(ARBITER, "on")
