@@ -4,6 +4,7 @@
 import json
 import re
 
+from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.process import SERVERS
 from faults.process import freeze_the_writers_server
@@ -241,6 +242,7 @@ def available_a_writer_that_went_on_alone_is_lost(scene):
 @scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15, keeps_all=True)
 def available_kill_the_writers_server(scene):
     """durability=available: with replicas that acknowledge, a killed server loses nothing either."""
+    forecasts(scene, "survives", scene.writer_, proof="has_gaps")
     scene.kill(scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()

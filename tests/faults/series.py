@@ -37,6 +37,8 @@ def a_move_a_kill_a_lost_host_and_a_clone(scene):
 @scenario(moves=3, servers=("mysql-5.6",), lab=AVAILABLE)
 def the_four_without_semi_sync(scene):
     """A move, a kill, a lost host and a clone on a server that has neither semi-synchronous replication nor GTID."""
+    # Without xtrabackup nothing can copy the data of this server while it runs.
+    assert "is stopped during the copy" in scene.run_on("M1", "mmm_clone", "--dry-run", "slave1")
     go_through_all(scene)
 
 

@@ -35,6 +35,8 @@ def power_off_the_arbiter(scene):
     """The third vote loses its power: the hosts go on."""
     if ARBITER in scene.run_on(scene.writer_, "crm_node", "--list"):  # a quorum device is not a node
         forecasts(scene, "survives", ARBITER, writer=scene.writer_)
+    else:
+        forecasts(scene, "survives", scene.writer_, says="the quorum device decides")
     scene.power(ARBITER, "off")
     await_its_loss(scene)
     scene.writes_for(12)
