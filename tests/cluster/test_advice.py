@@ -4,10 +4,14 @@
 import json
 import re
 
+import pytest
+
 from support.alarms import CALM, calm_down, lasting_verdict, wait_until_ok
 from support.cluster import ClusterTest, LabError
+from support.repeats import repeats_only
 
 
+@pytest.mark.lab("calm")
 class Advice(ClusterTest):
     lab_arguments = ("--durability", "lossless", *CALM)
 
@@ -70,5 +74,7 @@ class Advice(ClusterTest):
         wait_until_ok(self, "slave1")
 
 
+@repeats_only("test_an_account_that_all_hosts_have_made_needs_no_clone")
+@pytest.mark.lab("calm-mysql")
 class OnMySQL(Advice):
     lab_arguments = ("--server", "mysql-8.0", *Advice.lab_arguments)

@@ -5,7 +5,8 @@ import re
 
 import pytest
 
-from support.cluster import NODES, ClusterTest
+from support.cluster import NODES
+from support.durability import MovesOnAServer
 
 # One message with a NUL behind each field: the kind, the attribute's name, the node, "private", dampening, the value.
 ASK = r"""
@@ -18,8 +19,8 @@ with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as broker:
 AWKWARD = "a \"quoted\" & <größer>; 'x'=\\y"
 
 
-@pytest.mark.lab("default")
-class Broker(ClusterTest):
+@pytest.mark.lab("commands")
+class Broker(MovesOnAServer):
     def ask(self, node, *fields):
         """What the broker answers: values by node, or None."""
         verdict, *pairs = self.run_on(node, "/usr/bin/python3", "-c", ASK, *fields).splitlines()

@@ -70,32 +70,12 @@ class MariaDB1011(Clones):
         self.assert_clean("slave1")
 
 
-class MariaDB118(Clones):
-    server = "mariadb-11.8"
-
-    def test_rebuilds_a_host_under_writes(self):
-        self.rebuild_under_writes()
-
-
 @pytest.mark.lab("copies-mysql")
 class MySQL80(Clones):
     server = "mysql-8.0"
 
-    def test_rebuilds_a_host_under_writes(self):
-        self.rebuild_under_writes()
-
     def test_rebuilds_a_master_from_a_slave(self):
         self.rebuild_a_master_from_a_slave()
-
-
-class MySQL56(Clones):
-    """Nothing copies its data while it runs, unless xtrabackup is installed."""
-    server = "mysql-5.6"
-    profile = "available"
-
-    def test_rebuilds_a_host_under_writes(self):
-        self.assertIn("is stopped during the copy", self.clone("slave1", "--dry-run"))
-        self.rebuild_under_writes()
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ from support.chores import LOGIN, MYSQL, ChoreTest
 from support.cluster import NODES, PROGRAM, lab
 from support.every_statement import next_second
 from support.every_type import LAX, TYPES, create_every_type, stored_bits
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 
 # A row that changes all the time, rows that come and go, and the same in a table without a key.
@@ -176,7 +177,7 @@ class TheHostsData(ChoreTest):
         self.assertEqual(stored_bits(lambda text: self.sql(self.main, text)), stored_bits(lambda text: self.sql(self.spare, text)))
 
     @in_the_long_run
-    def test_is_restored_to_a_time(self):
+    def test_written_before_a_time_is_restored(self):
         type(self).broken = True
         os.chmod(self.folder, 0o755)
         store = os.path.join(self.folder, "store")
@@ -206,6 +207,9 @@ class TheHostsData(ChoreTest):
 
 
 @in_the_long_run
+@repeats_only("test_differs_by_an_sql_mode_and_by_an_events_time", "test_differs_by_each_type",
+              "test_is_equal_under_writes", "test_that_differs_is_named_and_is_not_promoted",
+              "test_with_a_key_that_begins_with_an_enum_is_read_by_ranges", "test_written_before_a_time_is_restored")
 class TheHostsDataOnMysql(TheHostsData):
     lab_arguments = MYSQL
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """`mmm_control drill` under other clients' writes. `tests/run cluster` has the planned drill and its refusals; MMM_EVERYTHING=1 also
---kill, --fence and interruptions, on both servers."""
+--kill, --fence and interruptions, and MySQL 8.0."""
 import json
 import os
 import pty
@@ -10,7 +10,11 @@ import secrets
 import subprocess
 import time
 
-from support.cluster import PROGRAM, ClusterTest
+import pytest
+
+from support.cluster import PROGRAM
+from support.durability import MovesOnAServer
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 from support.waiting import patient
 
@@ -19,15 +23,12 @@ ACCOUNT = "/etc/mmm-ha/drill.cnf"
 REFUSED = "ERROR: The drill was not started, and nothing was changed: "
 
 
-class Drills(ClusterTest):
-    lab_arguments = ("--durability", "lossless", "--param", "flap_count=0")
-
+class Drills(MovesOnAServer):
     def setUp(self):
-        is_new = type(self).broken
         super().setUp()
         self.wait_until_whole()
         self.first, self.other = self.masters()
-        if is_new:
+        if not self.sql(self.first, "SELECT 1 FROM mysql.user WHERE User = 'mmm_drill'"):
             self.add_account("mmm_drill", "CREATE, DROP, INSERT, SELECT, UPDATE ON app.mmm_drill", ACCOUNT)
         self.wait_for("a good forecast", lambda: "would take over." in self.run_on(self.other, "mmm_control", "plan", "lose"))
         self.constraints = self.read_constraints()
@@ -91,6 +92,7 @@ class Drills(ClusterTest):
         return done.stdout
 
 
+@pytest.mark.lab("moves")
 class Planned(Drills):
     def test_moves_there_and_back(self):
         self.passes([], self.first, [("move", self.first, self.other), ("move", self.other, self.first)])
@@ -121,6 +123,7 @@ class Planned(Drills):
 
 
 @in_the_long_run
+@pytest.mark.lab("moves")
 class Rough(Drills):
     def test_asks_at_a_terminal(self):
         told = self.answered("y")
@@ -175,5 +178,7 @@ class Rough(Drills):
 
 
 @in_the_long_run
+@pytest.mark.lab("moves-mysql")
+@repeats_only("test_kills_the_server", "test_refuses_and_changes_nothing")
 class OnMysql(Planned, Rough):
-    lab_arguments = (*Drills.lab_arguments, "--server", "mysql-8.0")
+    server = "mysql-8.0"

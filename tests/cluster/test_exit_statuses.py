@@ -6,7 +6,7 @@ import os
 import pathlib
 import unittest
 
-from support.chores import MYSQL, ChoreTest
+from support.chores import ChoreTest
 from support.every_statement import next_second
 from support.first_steps import FirstSteps
 from support.restores import in_the_long_run
@@ -70,11 +70,6 @@ class ExitStatuses(ChoreTest):
         pathlib.Path(older).write_text("damaged", encoding="utf-8")
         for task in ("--verify", "--list"):
             self.assert_ends(1, os.path.basename(os.path.dirname(older)), "slave1", "mmm_backup", task, *store)
-
-
-@in_the_long_run
-class ExitStatusesWithMysql(ExitStatuses):
-    lab_arguments = MYSQL
 
 
 if __name__ == "__main__":

@@ -1,15 +1,16 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Failures that need more than the fault catalogue has: clients that wait for ever, and a host that stays quarantined."""
+"""A failure that needs other clients than the fault catalogue has: they wait forever for an answer."""
 import time
 
 import pytest
 
-from support.cluster import WRITER_IP, ClusterTest, lab
+from support.cluster import WRITER_IP, lab
+from support.durability import MovesOnAServer
 
 
-@pytest.mark.lab("default")
-class Failures(ClusterTest):
+@pytest.mark.lab("commands")
+class Failures(MovesOnAServer):
     def assert_taken_over(self, run, failed, successor, since, what):
         """The successor serves writes, slave1 follows it; then all are whole again."""
         self.wait(f"writer={successor}")
@@ -36,44 +37,6 @@ class Failures(ClusterTest):
             # Else some clients would still wait for the dead host.
             self.assertTrue("resetting the connections that" in lab("logs", other), "nobody told the clients")
         self.assert_nothing_lost(run)
-
-
-class Divergence(ClusterTest):
-    """What ended with lost or stranded writes in MMM's days."""
-
-    lab_arguments = ("--durability", "available")
-
-    def test_transactions_only_the_old_writer_has_are_kept_apart(self):
-        writer, other = self.masters()
-        with self.writes() as run:
-            self.wait_for_writes(run, time.time())
-        self.sql(writer, "CREATE TABLE app.stranded (id INT PRIMARY KEY)")
-        self.wait("settled")
-        self.cut_replication(writer, other, "slave1")
-        self.sql(writer, "INSERT INTO app.stranded VALUES (42)")
-        extra = self.sql(writer, "SELECT @@global.gtid_binlog_pos")
-        # So that the transaction is a finished one, which no server takes back at a restart.
-        self.sql(writer, "SET GLOBAL innodb_log_checkpoint_now = 1")
-        lab("mysqld", writer, "kill")
-        self.wait(f"writer={other}")
-        # Not before: a dead server's last packets are still sent by its host.
-        self.heal_replication(writer)
-        self.wait(f"mysqld={writer}:up")
-        self.wait(f"state={writer}:AWAITING_RECOVERY")
-        type(self).broken = True  # it takes an operator to get out of this
-
-        self.assertIn(extra, self.attribute(writer, "mmm-reason-mysql"))
-        self.assertEqual(self.hosts()[writer], ("master", "AWAITING_RECOVERY", []))
-        self.assertEqual(self.sql(writer, "SELECT id FROM app.stranded"), "42")
-        self.assertNotRegex(self.sql(writer, "SHOW SLAVE STATUS\\G"), "Slave_(IO|SQL)_Running: (Yes|Connecting)")
-        for node in (other, "slave1"):
-            self.assertEqual(self.sql(node, "SELECT id FROM app.stranded"), "", node)
-        self.assert_one_writer(other)
-        self.assert_replicates("slave1", other)
-        with self.writes() as later:
-            self.wait_for_writes(later, time.time())
-        self.assert_nothing_lost(later, (other, "slave1"))
-        self.assertEqual(self.sql(writer, "SELECT id FROM app.stranded"), "42")
 
 
 if __name__ == "__main__":

@@ -21,14 +21,13 @@ class FenceMmm(ClusterTest):
                 self.run_on(node, "sh", "-c", 'printf "%s" "$1" >"$2" && chmod 755 "$2"', "sh", text, f"/usr/sbin/{name}")
 
     def use(self, program, *options):
-        """The device of the documentation in place of the lab's."""
-        self.run_on("slave1", "pcs", "stonith", "delete", "power")
+        """The device of the documentation in place of the lab's, or of the last test's."""
+        self.run_on("slave1", "sh", "-c", "pcs stonith delete power || pcs stonith delete kill")
         self.run_on("slave1", "pcs", "stonith", "create", "kill", "fence_mmm", f"kill_program=/usr/sbin/{program}",
                     "on_program=/usr/sbin/on_host", "timeout=15", *options,
                     "address_map=" + ";".join(f"{name}:{address}" for name, address in ADDRESSES.items()),
                     "witness=" + ",".join(ADDRESSES.values()), f"pcmk_host_list={' '.join(ADDRESSES)}")
         self.wait("settled")
-        type(self).broken = True  # the next test wants the lab's own device back
 
     def test_a_lost_writer_is_killed_and_followed(self):
         self.use("kill_host")
@@ -48,6 +47,7 @@ class FenceMmm(ClusterTest):
         self.assert_nothing_lost(run)
 
     def test_a_writer_that_is_only_cut_off_is_read_only_before_another_one_opens(self):
+        type(self).broken = True  # the writer stays cut off
         self.use("lying_host")
         self.run_on("slave1", "pcs", "resource", "update", "mysql", "lease=25", "--wait")
         writer, other = self.masters()
@@ -62,8 +62,11 @@ class FenceMmm(ClusterTest):
         lab("net", writer, "cut")
         self.wait(f"writer={other}")
         self.assertNotIn("nobody has confirmed", lab("logs", other))
+        lab("net", writer, "heal")
+        self.wait_until_whole()
 
     def test_a_program_that_lies_is_not_believed(self):
+        type(self).broken = True  # a fencing has failed
         self.use("lying_host")
         writer, other = self.masters()
         with self.assertRaises(LabError):

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What `mmm_control plan lose` and the metric say of a state, against what happens when the hosts then lose their power.
-`tests/run cluster` has a good and a bad state; MMM_EVERYTHING=1 all of them."""
+`tests/run cluster` has a good and a bad state; MMM_EVERYTHING=1 all of them. Scenarios of the fault catalogue check
+more forecasts (tests/faults/forecasts.py)."""
 import concurrent.futures
 import contextlib
 import json
@@ -10,33 +11,31 @@ import re
 import secrets
 import time
 
-from faults.outsider import outsider
-from faults.promise import acknowledging_replicas, becomes_a_bystander, change_link
+import pytest
+
+from faults.promise import acknowledging_replicas
 from faults.scene import Scene
-from support.cluster import ClusterTest, LabError
+from support.cluster import LabError
+from support.durability import MovesOnAServer
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 from support.waiting import patient
 
 RATE = 30
-# Hosts are lost again and again here, which is no flapping.
-STEADY = ("--param", "flap_count=0")
 AS_THE_UNIT = ("setpriv", "--reuid=nobody", "--regid=haclient", "--clear-groups", "--bounding-set=-all", "--no-new-privs")
 # As long as a takeover needs, from when the cluster has missed the host.
 STILL_SECONDS = 3
 
 
-class Forecasts(ClusterTest):
+class Forecasts(MovesOnAServer):
     """A test brings a state about, notes with `self.undo` how it ends, and calls `holds`."""
 
-    server = "mariadb-10.11"
-
     def setUp(self):
-        is_new = type(self).broken
         super().setUp()
         self.scene = Scene(os.environ["LAB"], self.server, self.folder, 0, self.nodes)
         self.wait_until_whole()
         self.first, self.other = self.scene.writer_, self.scene.other = self.masters()
-        if is_new:
+        if not self.sql(self.first, "SELECT 1 FROM mysql.user WHERE User = 'mmm_monitor' AND Host = '%'"):
             self.let_the_metrics_in()
         self.undoing = []
         self.asker = self.first
@@ -148,9 +147,8 @@ class Forecasts(ClusterTest):
         self.wait("mysqld=slave1:down")
 
 
+@pytest.mark.lab("forecasts")
 class Lossless(Forecasts):
-    lab_arguments = ("--durability", "lossless", *STEADY)
-
     def test_the_writer_of_a_healthy_cluster(self):
         everyone = self.run_on("slave1", "mmm_control", "--strict", "plan", "lose")
         self.assertEqual(re.findall(r"^If (\S+) died now, (.*)\.$", everyone, re.MULTILINE), [
@@ -166,10 +164,9 @@ class Lossless(Forecasts):
 
 
 @in_the_long_run
+@pytest.mark.lab("forecasts")
 class WhatPacemakerDecides(Forecasts):
     """These forecasts do not depend on the kind of server."""
-
-    lab_arguments = Lossless.lab_arguments
 
     def test_a_forecast_that_is_killed_leaves_nothing(self):
         def traces():
@@ -179,26 +176,6 @@ class WhatPacemakerDecides(Forecasts):
                                    "kill -KILL $! $scheduler || true")
         self.assertEqual(traces(), before)
         self.assertEqual(self.forecast(self.first)["outcome"], "survives")
-
-    def test_the_writer_and_the_slave(self):
-        self.holds("stops", self.first, "slave1", says="no quorum")
-
-    def test_both_replicas(self):
-        self.holds("stops", self.other, "slave1", says="no quorum")
-
-    def test_the_writer_while_the_slave_is_off(self):
-        self.scene.power("slave1", "off")
-        self.wait("node=slave1:fenced")
-        self.undo(lambda: self.scene.power("slave1", "on"))
-        self.holds("stops", self.first, says="no quorum")
-
-    def test_the_writer_in_passive_mode(self):
-        self.types("mmm_control set_passive", undo="mmm_control set_active")
-        self.holds("stops", self.first, says="PASSIVE")
-
-    def test_the_writer_while_the_other_master_is_set_offline(self):
-        self.types(f"mmm_control set_offline {self.other}", undo=f"mmm_control set_online {self.other}")
-        self.holds("stops", self.first, says=f"mmm_control set_online {self.other}")
 
     def test_the_writer_while_its_address_is_banned_from_the_other_master(self):
         self.types(f"pcs resource ban writer {self.other}", undo=f"pcs resource clear writer {self.other}")
@@ -214,24 +191,11 @@ class WhatPacemakerDecides(Forecasts):
 
 
 @in_the_long_run
+@pytest.mark.lab("forecasts")
 class MoreOfLossless(Forecasts):
-    lab_arguments = Lossless.lab_arguments
-
-    def test_the_other_master(self):
-        self.holds("survives", self.other)
-
-    def test_the_slave(self):
-        self.holds("survives", "slave1")
-
     def test_the_writer_while_the_slave_is_in_standby(self):
         self.slave_in_standby()
         self.holds("stops", self.first, says="would wait for a replica")
-
-    def test_the_other_master_while_the_slave_is_delayed(self):
-        change_link(self.scene, "slave1", "MASTER_DELAY=3600")
-        self.undo(lambda: change_link(self.scene, "slave1", "MASTER_DELAY=0"))
-        becomes_a_bystander(self.scene, "delayed by 3600 s")
-        self.holds("stops", self.other, says="slave1 is a bystander")
 
     def test_the_other_master_while_the_slave_is_stopped_by_hand(self):
         self.scene.replica_sql("slave1", "STOP REPLICA")
@@ -259,28 +223,10 @@ class MoreOfLossless(Forecasts):
             f"CHANGE REPLICATION FILTER REPLICATE_IGNORE_TABLE=({table})"
         self.sql(node, f"STOP SLAVE; {set_filter}; START SLAVE")
 
-    def test_the_writer_while_a_stranger_acknowledges(self):
-        with outsider(self.scene) as stranger:
-            stranger.receive_from(self.first)
-            self.undo(lambda: stranger.sql("STOP REPLICA"))
-            self.holds("stops", self.first, says="a replica outside the cluster")
-
 
 @in_the_long_run
+@pytest.mark.lab("forecasts")
 class Available(Forecasts):
-    lab_arguments = ("--durability", "available", *STEADY)
-
-    def test_the_writer_of_a_healthy_cluster(self):
-        self.holds("survives", self.first, says='"proof": "has_gaps"')
-
-    def test_the_writer_while_the_slave_is_in_standby(self):
-        self.slave_in_standby()
-        self.holds("survives", self.first, says="would keep accepting writes without a semi-sync replica")
-
-    def test_the_other_master_while_the_slave_is_in_standby(self):
-        self.slave_in_standby()
-        self.holds("survives", self.other, says="would keep accepting writes without a semi-sync replica")
-
     def test_the_writer_while_it_goes_on_alone(self):
         def is_alone():
             """An agent starts its replica again as long as a commit waits for one."""
@@ -288,62 +234,26 @@ class Available(Forecasts):
             for node in (self.other, "slave1"):
                 self.scene.replica_sql(node, "STOP REPLICA IO_THREAD")
             return not waits
+        self.types("pcs resource update mysql durability=available --wait",
+                   undo="pcs resource update mysql durability=lossless")
         self.wait_for("a writer whose commits wait for nobody", is_alone)
         self.scene.writes_for(3)
         self.holds("loses", self.first, says="transactions now")
 
 
 @in_the_long_run
-class WithAQuorumDevice(Forecasts):
-    nodes = ("M1", "M2")
-    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "device", *STEADY)
-
-    def test_the_writer(self):
-        self.holds("survives", self.first, says="the quorum device decides")
-
-    def test_the_other_master_while_the_device_is_off(self):
-        self.scene.power("arbiter", "off")
-        self.undo(lambda: self.scene.power("arbiter", "on"))
-        self.holds("stops", self.other, says="no quorum")
-
-
-@in_the_long_run
-class WithAVoter(Forecasts):
-    nodes = ("M1", "M2")
-    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", *STEADY)
-
-    def test_the_voter(self):
-        self.holds("survives", "arbiter")
-
-
-@in_the_long_run
 class WithoutGtid(Forecasts):
     server = "mysql-5.7"
-    lab_arguments = ("--durability", "lossless", "--server", server, "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1", *STEADY)
+    more_arguments = ("--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1")
 
     def test_the_writer(self):
         self.holds("survives", self.first, says='"proof": "holds"')
 
 
 @in_the_long_run
-class OfFiveHosts(Forecasts):
-    nodes = ("M1", "M2", "slave1", "slave2", "slave3")
-    lab_arguments = ("--durability", "lossless", "--nodes", ",".join(nodes), *STEADY)
-
-    def test_the_writer_and_a_slave(self):
-        self.holds("stops", self.first, "slave2", says="slave2 does not answer and may hold")
-
-    def test_two_slaves(self):
-        self.holds("survives", "slave1", "slave2")
-
-
-@in_the_long_run
-class LosslessOnMysql(Lossless, MoreOfLossless):
+@pytest.mark.lab("moves-mysql")
+@repeats_only("test_the_writer_while_the_other_master_receives_nothing",
+              "test_the_writer_while_the_other_master_applies_nothing",
+              "test_the_writer_while_the_other_master_filters")
+class LosslessOnMysql(MoreOfLossless):
     server = "mysql-8.0"
-    lab_arguments = (*Lossless.lab_arguments, "--server", server)
-
-
-@in_the_long_run
-class AvailableOnMysql(Available):
-    server = "mysql-8.0"
-    lab_arguments = (*Available.lab_arguments, "--server", server)

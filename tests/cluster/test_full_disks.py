@@ -77,14 +77,6 @@ class OfTheData(ClusterTest):
             self.assertFalse(self.shell(node, f"find {directory} -name '*.000001' -type l"))
 
 
-class OfTheLogs(OfTheData):
-    lab_arguments = ("--layout", "logs", *LOSSLESS)
+class OfTheLogsOnMySQL(OfTheData):
+    lab_arguments = ("--server", "mysql-8.0", "--layout", "logs", *LOSSLESS)
     logs = "/var/log/mysql/mysql-bin"
-
-
-class OfTheDataOnMySQL(OfTheData):
-    lab_arguments = ("--server", "mysql-8.0", *OfTheData.lab_arguments)
-
-
-class OfTheLogsOnMySQL(OfTheLogs):
-    lab_arguments = ("--server", "mysql-8.0", *OfTheLogs.lab_arguments)

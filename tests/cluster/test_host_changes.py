@@ -5,7 +5,7 @@ MMM_EVERYTHING=1; test_runbooks.py does it to a slave."""
 import time
 import unittest
 
-from support.chores import MYSQL, ChoreTest, without_host
+from support.chores import ChoreTest, without_host
 from support.cluster import NODES, LabError
 from support.restores import in_the_long_run
 from support.waiting import patient
@@ -57,11 +57,6 @@ class AThirdMaster(ChoreTest):
             self.wait_for_writes(run, time.time())
         self.assert_nothing_lost(run, self.nodes)
         self.assertNotRegex(self.run_on("M1", "cibadmin", "--query", "--scope", "configuration"), "mmm-joining|standby")
-
-
-@in_the_long_run
-class AThirdMasterOfMysql(AThirdMaster):
-    lab_arguments = (*AThirdMaster.lab_arguments, *MYSQL)
 
 
 if __name__ == "__main__":

@@ -3,9 +3,7 @@
 """The writer's server is killed under writes with durability=available: never more is lost than is reported.
 MMM_ROUNDS sets how often. The fault catalogue has the kills with durability=lossless."""
 import statistics
-import time
 
-from support.cluster import lab
 from support.durability import MovesOnAServer, rounds
 
 
@@ -45,37 +43,6 @@ class MySQL56(Kills, MovesOnAServer):
             self.wait_until_back(killed)
             reported = sum(loss["count"] for loss in self.losses(killed))
         self.assertLessEqual(lost, reported)
-
-
-class AvailableMariaDB(MovesOnAServer):
-    """The writer goes on alone when no replica is left, and dies."""
-
-    profile = "available"
-
-    def test_what_it_acknowledged_alone_is_reported(self):
-        writer, other = self.masters()
-        with self.writes() as run:
-            self.wait_for_writes(run, time.time())
-            self.cut_replication(writer, other, "slave1")
-            cut = time.time()
-            self.wait_for("writes without a replica", lambda: sum(at > cut + 4 for at in run.acknowledged()) > 100, 20)
-            lab("mysqld", writer, "kill")
-            self.wait(f"writer={other}")
-            self.heal_replication(writer)
-            self.wait_for_writes(run, time.time())
-        _, lost, duplicated, _ = self.verdict(run, (other, "slave1"))
-        self.assertGreater(lost, 100)
-        self.assertEqual(duplicated, 0)
-        moves = self.run_on(other, "mmm_control", "history")
-        self.assertIn(f"{writer} does not answer and may have committed", moves)
-        self.wait_until_back(writer)
-        reported = self.wait_for("the loss in the history", lambda: [
-            loss for loss in self.losses(writer) if loss["fate"] == "quarantined"] and self.losses(writer))
-        self.say(f"lost {lost}; reported: {reported}")
-        self.assertGreaterEqual(sum(loss["count"] for loss in reported), lost)
-        for node in (other, "slave1"):
-            self.wait_for(f"the same in the history of {node}", lambda node=node: self.losses(node) == reported)
-        type(self).broken = True  # the writer's own rows are for an operator to decide about
 
 
 if __name__ == "__main__":

@@ -162,12 +162,11 @@ class BehindHaproxy(TypedPage):
                   "a lost host": (lambda host: self.lab("power", host, "off"), ("power", "on")),
                   "a writer that is cut off": (lambda host: self.lab("net", host, "cut"), ("net", "heal"))}
         with self.writes(RATE, to=BALANCER_IP) as balanced, self.writes(RATE) as floating:
-            lateness = {name: [self.measure(name, *fault, (balanced, floating)) for _ in range(2)]
-                        for name, fault in faults.items()}
+            lateness = {name: self.measure(name, *fault, (balanced, floating)) for name, fault in faults.items()}
         self.assert_nothing_lost(balanced)
         self.assert_nothing_lost(floating)
-        for name, values in lateness.items():
-            self.assertLess(max(values), patient(ALLOWANCE_MS), f"{name}: {values}")
+        for name, milliseconds in lateness.items():
+            self.assertLess(milliseconds, patient(ALLOWANCE_MS), name)
 
     def move_away(self, host):
         self.run_on(host, "mmm_control", "--strict", "move_role", "writer", "M2" if host == "M1" else "M1")

@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""An administrator removes or empties the only host that has the last commits, or renames the resource. The promotion
-stays refused until somebody accepts the loss. The cases that end without a loss are in tests/faults/forgetting.py."""
+"""An administrator removes the only host that has the last commits. The promotion stays refused until somebody
+accepts the loss. The cases that end without a loss are in tests/faults/forgetting.py. The simulation also reinstalls
+that host and renames the resource (tests/simulation/refused)."""
 import json
 import os
 import pathlib
@@ -9,7 +10,7 @@ import re
 
 from faults.forgetting import (TWO_AND_A_VOTER, await_refusal, is_open, let_the_writer_commit_alone, section,
                                stays_refused)
-from faults.scenario import LOSSLESS, MARIADB, MYSQL
+from faults.scenario import LOSSLESS, MARIADB
 from faults.scene import Scene
 from faults.two_servers import await_two_copies
 from mmmlab.topology import ARBITER
@@ -21,7 +22,7 @@ RATE = 50  # writes a second
 class MissingWitness(ClusterTest):
     def setUp(self):
         super().setUp()
-        type(self).broken = True  # each case leaves a host or the resource behind
+        type(self).broken = True  # each case removes a host
         self.scene = Scene(os.environ["LAB"], self.lab_arguments[1], self.folder, 1, self.nodes)
         self.wait_until_whole()
         self.scene.writer_, self.scene.other = self.masters()
@@ -74,31 +75,6 @@ class LoneWriter(MissingWitness):
         self.opens_only_with_an_accepted_loss(writer)
         scene.writes_go_on()
 
-    def test_comes_back_reinstalled(self):
-        writer, other = self.lose_the_lone_writer()
-        self.run_on(other, "pcs", "node", "standby", writer)
-        self.scene.power(writer, "on")
-        self.wait(f"node={writer}:standby")
-        self.lab("rebuild", writer)
-        self.opens_only_with_an_accepted_loss(writer)
-        self.scene.writes_go_on()
-
-    def test_is_missed_by_a_resource_with_a_new_name(self):
-        writer, other = self.lose_the_lone_writer()
-        self.run_on(other, "pcs", "resource", "disable", "mysql-clone")
-        self.wait(f"mysqld={other}:down")
-        self.run_on(other, "crm_resource", "--wait")
-        head, start, rest = section(self, other, "configuration").partition("<resources>")
-        renamed = re.sub(r'(?<!type=")(?<=["-])mysql(?=["-])', "orders", rest)
-        self.run_on(other, "cibadmin", "--replace", "--scope", "configuration", "--xml-text", head + start + renamed)
-        self.run_on(other, "pcs", "resource", "enable", "orders-clone")
-        self.wait(f"mysqld={other}:up")
-        self.opens_only_with_an_accepted_loss(writer)
-
-
-class LoneWriterOfMySQL80(LoneWriter):
-    lab_arguments = ("--server", MYSQL, *TWO_AND_A_VOTER)
-
 
 class SlaveWithTheLastCommits(MissingWitness):
     """With a second slave and a voter, the cluster keeps its quorum without the writer and the first slave."""
@@ -124,10 +100,6 @@ class SlaveWithTheLastCommits(MissingWitness):
         self.wait(f"mysqld={scene.other}:up")
         self.opens_only_with_an_accepted_loss("slave1")
         scene.writes_go_on()
-
-
-class SlaveWithTheLastCommitsOfMySQL80(SlaveWithTheLastCommits):
-    lab_arguments = ("--server", MYSQL, *SlaveWithTheLastCommits.options)
 
 
 class RetiredSlave(MissingWitness):

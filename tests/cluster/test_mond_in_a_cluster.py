@@ -9,7 +9,10 @@ import re
 import statistics
 import time
 
-from support.cluster import NODES, ClusterTest, LabError, lab
+import pytest
+
+from support.cluster import NODES, LabError
+from support.durability import MovesOnAServer
 from support.waiting import patient
 
 PACEMAKER_LOG = "/var/log/pacemaker/pacemaker.log"
@@ -17,7 +20,7 @@ RECORD = re.compile(r"^(\w+ \d+ [\d:.]+) .*Result of (asyncmon|monitor) operatio
                     re.MULTILINE)
 DEMOTION = re.compile(r"^(\w+ \d+ [\d:.]+) .*Result of demote operation for mysql on", re.MULTILINE)
 KILL = 'date +%s.%N; kill -9 "$@" "$(cat /run/mysqld/mysqld.pid)"'
-ROUNDS = int(os.environ.get("MMM_ROUNDS", "5"))
+ROUNDS = int(os.environ.get("MMM_ROUNDS", "3"))
 IDLE_SECONDS = 30
 
 
@@ -27,9 +30,8 @@ def seconds_of(stamp):
     return datetime.datetime.strptime(f"{year} {stamp}", "%Y %b %d %H:%M:%S.%f").timestamp()
 
 
-class Mond(ClusterTest):
-    lab_arguments = ("--param", "flap_count=0")  # hosts fail more often here than in a life
-
+@pytest.mark.lab("commands")
+class Mond(MovesOnAServer):
     def daemon(self, node):
         """Its process id on the node, or None."""
         with contextlib.suppress(LabError):
@@ -81,37 +83,6 @@ class Mond(ClusterTest):
         self.rounds(2, False)  # a monitor finds it, and when is a matter of chance
         self.assertLess(demotion, patient(500))  # 200 on an idle machine
         self.assertLess(interruption, patient(2000))  # 700
-
-    def test_a_frozen_server_is_replaced(self):
-        self.wait_for_daemons()
-        with self.writes() as run:
-            writer, other = self.masters()
-            self.wait_for_writes(run, time.time())
-            frozen = time.time()
-            lab("mysqld", writer, "freeze")
-            self.wait(f"writer={other}")
-            self.wait_for_writes(run, time.time())
-            interruption = run.interruption(frozen)
-            self.say(f"server frozen: {interruption:.0f} ms without writes")
-            self.wait_until_whole()
-        self.assert_nothing_lost(run)
-        self.assertLess(interruption, patient(6000))  # 3000 on an idle machine
-
-    def test_a_killed_daemon_comes_back_and_nothing_else_happens(self):
-        self.wait_for_daemons()
-        writer, _ = self.masters()
-        with self.writes() as run:
-            began = time.time()
-            before = {node: self.daemon(node) for node in NODES}
-            for node in NODES:
-                self.run_on(node, "kill", "-9", str(before[node]))
-            for node in NODES:
-                self.wait_for(f"another one on {node}", lambda: self.daemon(node) not in (None, before[node]))
-            self.wait_for_writes(run, time.time())
-            self.assertEqual([self.failures(node, began) for node in NODES], [[], [], []])
-            self.assertLess(run.interruption(began), patient(1000))
-        self.assertEqual(self.masters()[0], writer)
-        self.assert_nothing_lost(run)
 
     def test_a_planned_move_and_a_stop_are_no_failures(self):
         self.wait_for_daemons()

@@ -18,7 +18,6 @@ ADDED = {"pcs property set load-threshold=0%", "pcs property set --force transit
 
 class AnOlderConfiguration(ClusterTest):
     def carry_out(self, commands):
-        type(self).broken = True  # the next test wants the documented configuration
         self.run_on("M1", "sh", "-ec", commands)
         self.run_on("M1", "crm_resource", "--wait", "--timeout", "60")
 
@@ -30,13 +29,14 @@ class AnOlderConfiguration(ClusterTest):
                 set(re.findall(r"^cluster: .* Next: (pcs .*)", self.run_on("M1", "mmm_control", "why"), re.MULTILINE)))
 
     def test_gets_commands_that_bring_it_up_to_date(self):
+        type(self).broken = True  # priority-fencing-delay stays
         self.assertEqual(self.advice(), (set(), set()))
         self.carry_out(OLDER)
         self.assertEqual(self.advice(), (ADDED, ADDED))
         self.carry_out("\n".join(sorted(ADDED)))
         self.assertEqual(self.advice(), (set(), set()))
 
-    def test_is_told_to_make_its_order_optional_by_hand_or_by_mmm_config(self):
+    def test_can_make_its_order_optional_by_hand_or_by_mmm_config(self):
         mandatory = """cibadmin --modify --xml-text '<rsc_order id="demote-then-writer" kind="Mandatory"/>'"""
         self.carry_out(mandatory)
         [command] = re.findall(r"^cluster: .* Next: (cibadmin .*)", self.run_on("M1", "mmm_control", "why"), re.MULTILINE)

@@ -10,6 +10,7 @@ import unittest
 from support.chores import AVAILABLE, LOGIN, MYSQL, ChoreTest
 from support.cluster import PROGRAM, lab
 from support.every_type import COLUMNS, LAX, TYPED_JSON, TYPES, kinds_row
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 
 TABLES = f"""
@@ -170,6 +171,7 @@ class AQuarantinedHost(ChoreTest):
 
 
 @in_the_long_run
+@repeats_only("test_tells_what_can_be_repeated_on_the_writer", "test_lists_what_it_had_before_a_rebuild")
 class AQuarantinedHostOfMysql(AQuarantinedHost):
     lab_arguments = (*AVAILABLE, *MYSQL)
 

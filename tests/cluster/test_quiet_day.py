@@ -4,6 +4,8 @@
 The tests of a load balancer, a watchdog and a second site do the same in their own clusters (support/alarms.py)."""
 import contextlib
 
+import pytest
+
 from faults.everyday.schema_changes import OSC
 from support.alarms import CALM, NO_ALARM, calm_down, checks_of, free_share, wait_until_ok
 from support.cluster import ClusterTest
@@ -30,11 +32,9 @@ chown mysql key.pem cert.pem; printf '[mysqld]\\nssl_cert=%s/cert.pem\\nssl_key=
 
 
 class QuietDay(ClusterTest):
-    voters = ()
-
     def setUp(self):
         super().setUp()
-        calm_down(self, (*self.nodes, *self.voters))
+        calm_down(self, self.nodes)
         self.alarms = []
         wait_until_ok(self, "M1")
 
@@ -85,6 +85,8 @@ class QuietDay(ClusterTest):
 
 
 class WholeDay:
+    set_ups = SET_UPS
+
     def load_data(self):
         writer = self.writer()
         self.sql(writer, "CREATE TABLE app.stock (id INT AUTO_INCREMENT PRIMARY KEY, pad CHAR(100)); "
@@ -152,7 +154,7 @@ class WholeDay:
             self.maintain_data()
             self.break_the_network_shortly()
             self.move_and_restart()
-            for name, commands in SET_UPS.items():
+            for name, commands in self.set_ups.items():
                 with self.quietly(name):
                     self.shell("M1", f"{commands}; crm_resource --wait")
                     self.switch_over()
@@ -171,6 +173,8 @@ class OnMariaDB(WholeDay, QuietDay):
 
 class OnMySQL(WholeDay, QuietDay):
     lab_arguments = ("--server", "mysql-8.0", "--my-cnf", "log_error_verbosity=3", *LOSSLESS)  # logs refused logins
+    # The other setups only change Pacemaker's configuration.
+    set_ups = {name: SET_UPS[name] for name in ("durability=available", "a bystander")}
 
 
 class WithADelayedSlave(QuietDay):
@@ -200,10 +204,6 @@ class WithADelayedSlave(QuietDay):
         self.assertEqual(self.alarms, [])
 
 
-class WithADelayedSlaveOnMySQL(WithADelayedSlave):
-    lab_arguments = ("--server", "mysql-8.0", *WithADelayedSlave.lab_arguments)
-
-
 class WithAQuorumDevice(QuietDay):
     nodes = ("M1", "M2")
     lab_arguments = ("--nodes", "M1,M2", "--third-vote", "device", *LOSSLESS)
@@ -215,21 +215,18 @@ class WithAQuorumDevice(QuietDay):
         self.assertEqual(self.alarms, [])
 
 
-class WithAVoter(WithAQuorumDevice):
-    voters = ("arbiter",)
-    lab_arguments = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
-
-
 class WithoutGtid(WithAQuorumDevice):
     nodes = QuietDay.nodes
     lab_arguments = ("--server", "mysql-5.7", "--my-cnf", "gtid_mode=OFF", "--my-cnf", "relay_log_recovery=1",
                      "--my-cnf", "slave_parallel_workers=0", *CALM)  # as `mmm_config host` leaves a server without GTID
 
 
+@pytest.mark.lab("calm")
 class WithAWrongClock(QuietDay):
     lab_arguments = LOSSLESS
 
     def test_a_crashed_server_is_started_again(self):
+        type(self).broken = True  # the clock stays wrong
         boot_with_wrong_clock(self, "M1", 3600)
         for writer in ("M2", "M1"):
             self.shell("M2", f"mmm_control --strict move_role writer {writer}")

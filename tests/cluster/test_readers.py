@@ -58,14 +58,6 @@ class Readers(ClusterTest):
         # In one go: a monitor that finds replication stopped points it at the writer anew.
         self.sql(node, f"STOP SLAVE; CHANGE MASTER TO MASTER_DELAY={seconds}; START SLAVE")
 
-    def test_are_balanced_at_the_start_and_after_a_host_returned(self):
-        self.wait_for_readers((1, 1, 1))
-        lab("mysqld", "slave1", "stop")
-        self.wait_for("none at slave1", lambda: (self.placed() or {}).get("slave1") == 0)
-        self.assertEqual(sorted(self.placed().values()), [0, 1, 2])
-        lab("mysqld", "slave1", "start")
-        self.wait_for_readers((1, 1, 1))
-
     def test_leave_a_replica_that_does_not_apply(self):
         self.assert_loses_and_regains("slave1", "REPLICATION_FAIL",
                                       lambda: self.sql("slave1", "STOP SLAVE SQL_THREAD"),

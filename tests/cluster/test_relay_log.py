@@ -1,11 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What a replica acknowledged is in its relay log: it is applied before the replica opens, also
-after a restart, and also when another replica has it."""
+"""With relay_log_recovery=1 a server drops its relay log at a restart. What it had acknowledged is applied all the
+same before it becomes the writer. The fault catalogue has these faults with the default, relay_log_recovery=0."""
 import re
 import time
-
-import pytest
 
 from support.cluster import lab
 from support.durability import MovesOnAServer
@@ -40,10 +38,6 @@ class MariaDBRecovering(Salvage, MovesOnAServer):
     more_arguments = ("--my-cnf", "relay_log_recovery=1")
 
 
-class MariaDBNotRecovering(Salvage, MovesOnAServer):
-    more_arguments = ("--my-cnf", "relay_log_recovery=0")
-
-
 class MySQLRecovering(Salvage, MovesOnAServer):
     server = "mysql-8.0"
     more_arguments = ("--my-cnf", "relay_log_recovery=1")
@@ -60,42 +54,6 @@ class MySQLRecovering(Salvage, MovesOnAServer):
         self.wait_until_whole()
         self.wait_for("the end of its doubt", lambda: not self.attribute(other, "mmm-unproven-mysql"), 20)
         self.assert_all_alike(run)
-
-
-class MySQLNotRecovering(Salvage, MovesOnAServer):
-    server = "mysql-8.0"
-    more_arguments = ("--my-cnf", "relay_log_recovery=0")
-
-
-class CatchUp:
-    """The candidate stopped receiving, slave1 acknowledged, the writer dies."""
-
-    def test_the_candidate_catches_up_from_the_slave_before_it_opens(self):
-        writer, other = self.masters()
-        with self.writes() as run:
-            self.wait_for_writes(run, time.time())
-            self.cut_replication(other, writer)
-            cut = time.time()
-            self.wait_for("5 s of writes", lambda: run.acknowledged()[-1] > cut + 5, 20)
-            lab("power", writer, "off")
-            self.wait(f"writer={other}")
-            self.wait_for_writes(run, time.time())
-        self.assert_replicates("slave1", other)
-        self.assert_all_alike(run, (other, "slave1"))
-        self.heal_replication(other)
-        lab("power", writer, "on")
-        self.make_whole(writer)
-        self.assert_all_alike(run)
-
-
-@pytest.mark.lab("moves")
-class MariaDBCatchUp(CatchUp, MovesOnAServer):
-    pass
-
-
-@pytest.mark.lab("moves-mysql")
-class MySQLCatchUp(CatchUp, MovesOnAServer):
-    server = "mysql-8.0"
 
 
 if __name__ == "__main__":

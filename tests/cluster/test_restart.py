@@ -9,6 +9,7 @@ from xml.etree import ElementTree
 
 from support.chores import MYSQL, ChoreTest
 from support.cluster import NODES
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 from support.waiting import patient
 
@@ -120,7 +121,7 @@ class Restarts(ChoreTest):
             self.assertEqual([name for name, text in files.items() if secret in text], [])
 
     @in_the_long_run
-    def test_a_report_has_no_value_of_a_row(self):
+    def test_no_report_has_a_value_of_a_row(self):
         type(self).broken = True
         writer, value = self.writer(), "ann-at-example-org"
         self.sql(writer, "CREATE TABLE app.people (mail VARCHAR(40) PRIMARY KEY)")
@@ -156,6 +157,7 @@ class Restarts(ChoreTest):
 
 
 @in_the_long_run
+@repeats_only("test_all_servers_get_a_setting_though_the_command_is_killed", "test_no_report_has_a_value_of_a_row")
 class RestartsOfMysql(Restarts):
     lab_arguments = (*Restarts.lab_arguments, *MYSQL)
 

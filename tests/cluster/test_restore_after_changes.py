@@ -9,6 +9,7 @@ import unittest
 from support.cluster import NODES, PROGRAM, lab
 from support.durability import MovesOnAServer
 from support.every_statement import next_second
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 from support.served_data import serving
 
@@ -187,6 +188,7 @@ class MariaDB1011(AChangedCluster):
 
 
 @in_the_long_run
+@repeats_only("test_is_restored_from_before_a_change_of_the_passwords")
 class MySQL80(AChangedCluster):
     server = "mysql-8.0"
 

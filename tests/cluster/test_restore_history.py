@@ -127,8 +127,9 @@ class MariaDB1011(MovesOnAServer):
         self.assert_finishes_a_killed_restore(*self.moments[-2])  # a time that the first restore has left
 
 
-class MariaDB105(MariaDB1011):
+class MariaDB105WithFilesElsewhere(MariaDB1011):
     server = "mariadb-10.5"
+    more_arguments = ("--layout",)
 
     def setUp(self):
         """Without parallel workers, as `mmm_config host` sets this version up."""
@@ -140,27 +141,8 @@ class MariaDB105(MariaDB1011):
         self.assertEqual({self.sql(node, "SELECT @@slave_parallel_threads") for node in NODES}, {"0"})
 
 
-class MySQL80(MariaDB1011):
-    server = "mysql-8.0"
-
-
-class MySQL84(MariaDB1011):
+class MySQL84WithFilesElsewhere(MariaDB1011):
     server = "mysql-8.4"
-
-
-class MariaDB1011WithFilesElsewhere(MariaDB1011):
-    more_arguments = ("--layout",)
-
-
-class MariaDB105WithFilesElsewhere(MariaDB105):
-    more_arguments = ("--layout",)
-
-
-class MySQL80WithFilesElsewhere(MySQL80):
-    more_arguments = ("--layout",)
-
-
-class MySQL84WithFilesElsewhere(MySQL84):
     more_arguments = ("--layout",)
 
 

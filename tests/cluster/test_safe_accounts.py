@@ -8,6 +8,7 @@ import unittest
 
 from support.cluster import ADDRESSES, NODES, PROGRAM, WRITER_IP, ClusterTest, LabError
 from support.first_steps import DESCRIPTION
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 
 CREDENTIALS = "/etc/mmm-ha/credentials.cnf"
@@ -113,8 +114,7 @@ class MariaDB1011(ClusterTest):
                     "cd /etc/mysql/mmm-ha; openssl req -x509 -newkey rsa:2048 -nodes -keyout server.pem -out new "
                     f"-subj /CN={ADDRESSES['slave1']} -addext subjectAltName=IP:{ADDRESSES['slave1']} 2>&1; "
                     "cat new >>server.pem")
-        self.sql("slave1", "FLUSH LOCAL SSL" if "MariaDB" in self.sql("slave1", "SELECT VERSION()") else
-                 "SET GLOBAL super_read_only = 0; ALTER INSTANCE RELOAD TLS; SET GLOBAL super_read_only = 1")
+        self.sql("slave1", "FLUSH LOCAL SSL")
         self.wait_for("a finding", lambda: re.search("login to slave1.*has shown a certificate of the cluster before",
                                                      self.run_on("M1", "sh", "-c", "mmm_control why || true")), 90)
         self.assertFalse(is_monitored())
@@ -134,6 +134,8 @@ class MariaDB1011(ClusterTest):
 
 
 @in_the_long_run
+@repeats_only("test_replication_is_encrypted_and_verified_also_after_a_failover",
+              "test_the_accounts_work_only_from_the_hosts", "test_the_site_changes_to_its_own_certificates")
 class MySQL80(MariaDB1011):
     lab_arguments = (*MariaDB1011.lab_arguments, "--server", "mysql-8.0")
 

@@ -11,6 +11,7 @@ from unittest import mock
 from faults.released import install, released_stage
 from support.chores import MYSQL, ChoreTest
 from support.cluster import NODES, PROGRAM, WRITER_IP, LabError
+from support.repeats import repeats_only
 from support.restores import in_the_long_run
 from support.stage import STAGE
 
@@ -140,6 +141,8 @@ class ThreeHosts(SafeDefaults):
 
 
 @in_the_long_run
+@repeats_only("test_a_client_on_the_unix_socket_is_held_back",
+              "test_myisam_tables_are_compared_after_a_crash_and_a_master_that_lacks_rows_is_not_promoted")
 class ThreeHostsOfMysql(ThreeHosts):
     lab_arguments = (*ThreeHosts.lab_arguments, *MYSQL)
 
@@ -183,11 +186,6 @@ class TwoHosts(SafeDefaults):
 
 
 @in_the_long_run
-class TwoHostsOfMysql(TwoHosts):
-    lab_arguments = (*TwoHosts.lab_arguments, *MYSQL)
-
-
-@in_the_long_run
 class AnUpgradeOfThreeHosts(SafeDefaults):
     lab_arguments = ("--durability", "available", *STEADY)
 
@@ -228,17 +226,9 @@ class AnUpgradeOfThreeHosts(SafeDefaults):
         self.assert_nothing_lost(run, [node for node in self.nodes if node != writer])
 
 
-class AnUpgradeOfTwoHosts(AnUpgradeOfThreeHosts):
+class AnUpgradeOfTwoHostsOfMysql(AnUpgradeOfThreeHosts):
     nodes = ("M1", "M2")
-    lab_arguments = (*AnUpgradeOfThreeHosts.lab_arguments, "--nodes", "M1,M2")
-
-
-class AnUpgradeOfThreeHostsOfMysql(AnUpgradeOfThreeHosts):
-    lab_arguments = (*AnUpgradeOfThreeHosts.lab_arguments, *MYSQL)
-
-
-class AnUpgradeOfTwoHostsOfMysql(AnUpgradeOfTwoHosts):
-    lab_arguments = (*AnUpgradeOfTwoHosts.lab_arguments, *MYSQL)
+    lab_arguments = (*AnUpgradeOfThreeHosts.lab_arguments, "--nodes", "M1,M2", *MYSQL)
 
 
 if __name__ == "__main__":

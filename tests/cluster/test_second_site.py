@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """docs/second-site.md, typed into two labs under writes. With MMM_EVERYTHING=1 also failovers on either side, an interrupted
-switch and the loss of a site, and all of it on MySQL 8.0."""
+switch and the loss of a site, and on MySQL 8.0 what depends on the server."""
 import time
 import unittest
 
@@ -157,6 +157,15 @@ class OnMariadb(TwoSites):
 class OnMysql(OnMariadb):
     lab_arguments = (*OnMariadb.lab_arguments, "--server", "mysql-8.0")
     second_server = "mysql-8.0"
+
+    def test_follows_and_takes_over(self):
+        first, second = self.first, self.second
+        self.set_up_under_writes()
+        self.assert_healthy_without_a_writer()
+        self.fail_on_either_side()
+        self.switch(first, second, lambda: self.type_section(PAGE, "Switch the sites"))
+        self.switch(second, first, lambda: self.shell("slave1", "mmm_site promote --close-source"))
+        self.lose_the_first_site()
 
 
 if __name__ == "__main__":

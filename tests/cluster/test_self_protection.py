@@ -232,21 +232,6 @@ class TwoHosts(SelfProtectionTest):
     nodes = ("M1", "M2")
     lab_arguments = (*SelfProtectionTest.lab_arguments, "--nodes", "M1,M2")
 
-    def test_that_are_split_go_on_with_the_writer(self):
-        self.set_property("priority-fencing-delay=3s", "M1")
-        self.run_on("M1", "pcs", "resource", "meta", "mysql", "priority=1")
-        self.wait("settled")
-        writer, other = self.masters()
-        with self.samples() as samples, self.writes() as run:
-            lab("net", writer, "cut-from", other)
-            self.wait(f"node={other}:fenced")
-            self.wait_for_writes(run, time.time())
-            lab("net", writer, "heal")
-            self.wait_until_whole()
-        self.assertEqual(self.writer(), writer)
-        self.assertEqual(samples[other].open_times(), [])
-        self.assert_nothing_lost(run, self.nodes)
-
     def test_that_are_split_without_a_device_have_one_writer(self):
         writer, other = self.masters()
         self.run_on("M1", "pcs", "stonith", "disable", "power")

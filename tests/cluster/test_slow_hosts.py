@@ -112,10 +112,6 @@ class SlowHosts(ClusterTest):
         self.assertEqual(failures(), before)
 
 
-class SlowHostsOfMysql(SlowHosts):
-    lab_arguments = (*SlowHosts.lab_arguments, "--server", "mysql-8.0")
-
-
 class ALongRelayLog(ClusterTest):
     lab_arguments = ("--durability", "lossless", "--my-cnf", "plugin_load_add=ha_blackhole")
 

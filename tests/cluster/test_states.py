@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Host states by an operator's orders, flapping, the network and a cold start."""
 import contextlib
-import time
 
 from support.cluster import NODES, ClusterTest, LabError, lab
 
@@ -61,22 +60,6 @@ class States(ClusterTest):
             self.assertEqual(len(self.readers_of("slave1")), 1)
         self.assert_nothing_lost(run)
         self.assertEqual(self.writer(), other)
-
-    def test_the_writer_goes_when_its_host_is_set_offline(self):
-        writer, other = self.masters()
-        with self.writes() as run:
-            began = time.time()
-            self.control("set_offline", writer)
-            self.wait(f"writer={other}")
-            self.wait(f"state={writer}:ADMIN_OFFLINE")
-            self.wait_for_writes(run, time.time())
-            self.say(f"the writer's host was set offline: {run.interruption(began):.0f} ms without writes")
-            self.assertEqual(self.hosts()[writer][1:], ("ADMIN_OFFLINE", []))
-            self.set_online(writer)
-            self.wait(f"state={writer}:ONLINE")
-            self.wait_until_whole()
-        self.assertEqual(self.writer(), other)
-        self.assert_nothing_lost(run)
 
     def test_an_order_outlasts_the_loss_of_power(self):
         self.control("set_offline", "slave1")

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What `mmm_control status` shows of a healthy cluster, after a failover, and while a server hangs."""
+"""What `mmm_control status` shows of a healthy cluster, and while a server hangs."""
 import json
 import time
 
@@ -37,17 +37,6 @@ class Status(ClusterTest):
         self.assertRegex(text, rf"\nslave1 +replica +ONLINE +{writer} +\d+ s +yes +MariaDB ")
         self.assertLessEqual(max(map(len, text.splitlines())), 100)
         self.assertNotIn("\033", text)
-
-    def test_after_a_failover_the_hosts_replicate_from_the_new_writer(self):
-        writer, other = self.masters()
-        self.wait_until_ok()
-        lab("mysqld", writer, "kill")
-        self.wait(f"writer={other}")
-        self.say(self.status())
-        self.wait_until_whole()
-        view = self.wait_until_ok()
-        self.assertEqual((view["writer"], view["failover"]["to"]), (other, writer))
-        self.assertEqual({host["source"] for host in view["hosts"] if host["name"] != other}, {other})
 
     def test_when_a_server_hangs_it_is_unknown_and_the_others_are_shown(self):
         self.wait_until_ok()

@@ -6,7 +6,10 @@ import json
 import re
 import subprocess
 
-from support.cluster import PROGRAM, ClusterTest, lab
+import pytest
+
+from support.cluster import PROGRAM, lab
+from support.durability import MovesOnAServer
 from support.lab_cluster import renaming
 from support.waiting import patient
 
@@ -14,7 +17,8 @@ LONG = ("CREATE TABLE IF NOT EXISTS app.held (i INT PRIMARY KEY); START TRANSACT
         "INSERT INTO app.held VALUES (UNIX_TIMESTAMP()); SELECT SLEEP(60)")
 
 
-class Why(ClusterTest):
+@pytest.mark.lab("commands")
+class Why(MovesOnAServer):
     def control(self, *arguments, node=None):
         return self.run_on(node or self.member(), "mmm_control", *arguments)
 

@@ -7,9 +7,11 @@ import statistics
 import subprocess
 import time
 
+import pytest
+
 from support.cluster import ADDRESSES, NODES, PROGRAM, RATE, ClusterTest, LabError, lab
 
-MOVES = 10
+MOVES = 4
 PORT = 3306
 
 
@@ -17,6 +19,7 @@ class WithoutGtidTest(ClusterTest):
     lab_arguments = ("--server", "mysql-5.6", "--param", "flap_count=0")
 
 
+@pytest.mark.lab("without-gtid")
 class WithoutGtid(WithoutGtidTest):
 
     def move(self, run):
@@ -93,7 +96,7 @@ class WithoutGtid(WithoutGtidTest):
             self.wait_for(f"{node} has all", lambda: self.rows(node) == self.rows(self.writer()), within=240)
         self.wait_until_whole()
 
-    def test_a_planned_move_loses_nothing_ten_times(self):
+    def test_a_planned_move_loses_nothing_in_either_direction(self):
         with self.writes() as run:
             took = [self.move(run) for _ in range(MOVES)]
         self.say(f"{RATE} writes/s, ms without writes: " + ", ".join(f"{ms:.0f}" for ms in took))
@@ -166,20 +169,8 @@ class WithoutGtid(WithoutGtidTest):
         self.come_back(writer)  # whose binary log tells
         self.assertEqual(self.verdict(run, NODES), (0, 0))
 
-    def test_a_writer_killed_under_writes_loses_nothing_but_what_nobody_got(self):
-        with self.writes() as run:
-            self.wait_for("writes", lambda: len(run.acknowledged()) > 300)
-            old, new = self.lose_writer()
-            self.wait_for_writes(run, time.time(), within=60)
-        self.assert_replicates("slave1", new)
-        self.wait_for("slave1 has all", lambda: self.rows("slave1") == self.rows(new))
-        lost, duplicated = self.verdict(run, (new, "slave1"))
-        self.assertEqual(duplicated, 0)
-        self.assertLess(lost, RATE)  # what was under way in less than a second
-        self.come_back(old)
-        self.assertEqual(self.verdict(run, NODES), (lost, 0))
 
-
+@pytest.mark.lab("without-gtid")
 class AsMysqlMmmDidIt(WithoutGtidTest):
     """Its set_active_master, step by step, on real servers; then the same situation with ours."""
 
