@@ -12,8 +12,9 @@ from .node import Node
 from .topology import ARBITER
 
 # With "product" the description has max_silence, so `mmm_config apply` fails if these are not its times.
+TIMES = {"quick": "token: 1000", "product": "token: 750\n    consensus: 2750"}
 # After each message Corosync's token goes round 30 more times, which without a network's delay only burns processor time.
-TIMES = {"quick": "token: 1000\n    seqno_unchanged_const: 3", "product": "token: 750\n    consensus: 2750"}
+IDLE_ROUNDS = 3
 STATE_ATTRIBUTE = "mmm-state-mysql"
 ORDER_ATTRIBUTE = "mmm-admin-mysql"
 FIRST_CRM_CONFIG = """<crm_config><cluster_property_set id="cib-bootstrap-options">
@@ -54,6 +55,7 @@ totem {{
     crypto_hash: sha256
     {TIMES[topology.timing]}
     token_coefficient: 0
+    seqno_unchanged_const: {IDLE_ROUNDS}
 }}
 nodelist {{
 {nodes}}}
