@@ -59,9 +59,10 @@ class FenceMmm(ClusterTest):
     def test_a_status_program_spares_the_wait_for_the_lease(self):
         self.use("kill_host", "status_program=/usr/sbin/host_status", "verify=ping,status")
         writer, other = self.masters()
+        before = lab("logs", other).count("nobody has confirmed")
         lab("net", writer, "cut")
         self.wait(f"writer={other}")
-        self.assertNotIn("nobody has confirmed", lab("logs", other))
+        self.assertEqual(lab("logs", other).count("nobody has confirmed"), before)
         lab("net", writer, "heal")
         self.wait_until_whole()
 

@@ -9,10 +9,7 @@ import subprocess
 import time
 import unittest
 
-import pytest
-
 from support.cluster import NODES, PROGRAM, REPOSITORY, ClusterTest, lab
-from support.durability import MovesOnAServer
 from support.scans import Scan
 
 LABS = os.environ.get("MMM_LAB_DIR") or "/var/tmp/mmm-lab"
@@ -21,8 +18,7 @@ WRONG = "Wr0ng-S3cret-of-nobody"  # a password that does not work is none to be 
 PLANTED = "Planted-S3cret"  # shows that the scan finds what there is
 
 
-@pytest.mark.lab("commands")
-class Passwords(MovesOnAServer):
+class Passwords(ClusterTest):
     def setUp(self):
         super().setUp()
         with open(os.path.join(LABS, os.environ["LAB"], "passwords.json"), encoding="utf-8") as file:
