@@ -11,7 +11,7 @@ from support.chores import DESCRIPTION, MYSQL, ChoreTest, without_host
 from support.cluster import ADDRESSES, NODES, WRITER_IP, Writes, lab
 from support.first_steps import FRESH_HOST, on_all
 from support.running_site import RunningSite
-from support.stand_in_ssh import give_ssh
+from support.sshd import give_ssh
 
 APPLY = ("mmm_config", "apply", "--yes")
 NEW = ("mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66", "--slaves", "slave1=192.168.0.67",
@@ -158,6 +158,7 @@ class Passwords(Described):
         self.edit(lambda text: re.sub(r"(?m)^( *(agent|replication)_password .*)$", r"\1x", text))
         self.assertIn("slave1 is down", self.assert_applies(killed_at="prepare M2"))
         lab("power", "slave1", "on")
+        give_ssh(self, *self.nodes)
         self.wait("mysqld=slave1:up")
         self.wait_for("the finding", lambda: "cluster.conf is out of date on slave1" in self.status(), 90)
         self.assertIn("this host has missed a change", self.apply("slave1")[1])

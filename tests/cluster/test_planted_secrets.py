@@ -10,7 +10,7 @@ import pytest
 from support.chores import DESCRIPTION, MYSQL, ChoreTest, without_host
 from support.cluster import PROGRAM
 from support.scans import Scan
-from support.stand_in_ssh import give_ssh
+from support.sshd import give_ssh
 from support.waiting import patient
 
 AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")

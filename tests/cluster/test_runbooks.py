@@ -11,7 +11,7 @@ from support.chores import DESCRIPTION, ChoreTest, without_host
 from support.cluster import NODES, REPOSITORY, lab
 from support.documents import Command, is_as_shown, sections
 from support.restores import in_the_long_run
-from support.stand_in_ssh import give_ssh
+from support.sshd import give_ssh
 from support.waiting import patient
 
 PAGE = os.path.join(REPOSITORY, "docs", "runbooks.md")

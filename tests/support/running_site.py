@@ -6,7 +6,7 @@ import time
 
 from support.cluster import ADDRESSES, NODES, Writes
 from support.first_steps import ACCOUNTS, on_all
-from support.stand_in_ssh import give_ssh
+from support.sshd import give_ssh
 from support.typed_page import TypedPage
 
 RATE = 20
