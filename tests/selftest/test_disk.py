@@ -95,5 +95,18 @@ class ADisk(unittest.TestCase):
         disk.await_free(self.lab, "M1")
 
 
+class ADiskOfTheLayout(unittest.TestCase):
+    def test_is_thawed_although_own_has_never_run(self):
+        with tempfile.TemporaryDirectory() as base:
+            lab = Lab("x", base)
+            write_file(layout.data_image(lab, "M2"), "")
+            write_file(lab.node_path("M2", "disk-fault"), disk.STALLED)
+            with mock.patch.object(disk, "_devices", return_value=["/dev/loop7"]), mock.patch.object(disk, "run") as run:
+                disk.end_stall(lab, "M2")
+            device, mount_point = run.call_args.args[0][-2:]
+            self.assertEqual(device, "/dev/loop7")
+            self.assertTrue(os.path.isdir(mount_point))
+
+
 if __name__ == "__main__":
     unittest.main()

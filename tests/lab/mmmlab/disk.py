@@ -14,6 +14,7 @@ import struct
 from . import layout, mysqld, network, procs, standby
 from .base import LabError, run, wait_until, write_file
 from .dialect import DATADIR
+from .lab import Lab
 
 FILL_SECONDS = 120
 FREE_SECONDS = 10
@@ -68,6 +69,13 @@ def _mounted_apart(script, *arguments):
     return ["unshare", "--mount", "--", "sh", "-ec", script, "sh", *arguments]
 
 
+def _mount_point(lab: Lab, name: str) -> str:
+    """Where the lab mounts a node's disk for its own work."""
+    place = lab.node_path(name, "disk")
+    os.makedirs(place, exist_ok=True)
+    return place
+
+
 def own(node):
     """Returns when the server, if it ran, answers from its new disk. Killed at any point and run again, it makes the
     disk anew, and leaves the server as it is then."""
@@ -87,8 +95,7 @@ def _fill(node, image):
     lab = node.lab
     await_free(lab, node.name, "disk")
     layout.make_file_system(image)
-    place = lab.node_path(node.name, "disk")
-    os.makedirs(place, exist_ok=True)
+    place = _mount_point(lab, node.name)
     # In the switch's namespace, so that `lab down` finds it.
     run(network.in_switch(lab, _mounted_apart(FILL, image, place, node.root(DATADIR))),
         timeout=FILL_SECONDS, shown=["filling", image])
@@ -148,7 +155,7 @@ def _thaw(lab, name):
     """By a second mount: of the node's own there may be no way left to it (a killed server's first thread ends before
     those that wait for the disk), or the mount itself may be gone: a frozen file system outlives it."""
     for device in _devices(layout.data_image(lab, name)):
-        run(_mounted_apart(THAW, device, lab.node_path(name, "disk")), shown=["thawing the disk of", name])
+        run(_mounted_apart(THAW, device, _mount_point(lab, name)), shown=["thawing the disk of", name])
 
 
 def end_stall(lab, name):
