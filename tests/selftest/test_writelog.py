@@ -1,7 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What a write log proves: lost, duplicated and unexpected rows, interruptions."""
+import tempfile
 import unittest
+from unittest import mock
 
 import pymysql
 
@@ -31,7 +33,7 @@ class Parse(unittest.TestCase):
         self.assertEqual(log.run, 7)
         self.assertEqual(set(log.acknowledged), {1, 4})
         self.assertEqual((log.unknown, log.failed), ({2}, {3}))
-        self.assertEqual(log.silence_at_end(), 10)
+        self.assertEqual(log.ended, 60000)
 
     def test_a_half_written_last_line_does_not_count(self):
         self.assertEqual(set(log_of(ack(1, 10), "ack 2 200").acknowledged), {1})
@@ -46,6 +48,25 @@ class Interruption(unittest.TestCase):
     def test_longest_between_neighbours_in_time(self):
         log = log_of(ack(1, 10), ack(3, 30), ack(2, 20), ack(4, 530), ack(5, 540))
         self.assertEqual(log.interruption(), (500, 3, 4))
+
+    def test_that_lasts_to_the_end_of_the_run(self):
+        log = log_of(ack(1, 10), ack(2, 20), "end - 9020000 0 - -\n")
+        self.assertEqual(verify.report(log, {"M1": rows(1, 2)}, [])[0][-2:],
+                         ["longest interruption from write 2 to the end of the run",
+                          "acknowledged 2, lost 0, duplicated 0, longest interruption 9000 ms"])
+
+    def test_before_the_first_acknowledgement(self):
+        head = "# mmm-lab write run=7 rate=100 began=5000\n"
+        self.assertEqual(writelog.parse([head, ack(1, 705), ack(2, 715)]).interruption(), (700, "start", 1))
+        self.assertEqual(writelog.parse([head, "end - 905000 0 - -\n"]).interruption(), (900, "start", "end"))
+
+    def test_of_a_log_that_the_workload_has_written(self):
+        with tempfile.NamedTemporaryFile("r", encoding="utf-8") as file:
+            with mock.patch.object(workload.time, "monotonic_ns", side_effect=[10**9, 4 * 10**9, 5 * 10**9]):
+                log = workload.Log(file.name, 7, 100)
+                log.write("ack", 1, 1, 900)
+                log.write("end")
+            self.assertEqual(writelog.parse(file).interruption(), (3000, "start", 1))
 
     def test_none_with_fewer_than_two(self):
         self.assertEqual(log_of(ack(1, 10)).interruption()[0], 0)

@@ -80,6 +80,10 @@ def _read_log(path):
         raise LabError(f"{path}: {error.strerror}") from None
 
 
+def _moment(seq: int | str) -> str:
+    return f"write {seq}" if isinstance(seq, int) else f"the {seq} of the run"
+
+
 def report(log, tables, behind, writer=None):
     """(lines, what is wrong) for the rows of each server. Pure.
 
@@ -99,8 +103,7 @@ def report(log, tables, behind, writer=None):
     if log.unknown or log.failed:
         lines.append(f"outcome unknown {len(log.unknown)}, refused {len(log.failed)}")
     if before is not None:
-        lines.append(f"longest interruption from write {before} to {after}; "
-                     f"{log.silence_at_end():.0f} ms from the last acknowledgement to the end")
+        lines.append(f"longest interruption from {_moment(before)} to {_moment(after)}")
     lines.append(f"acknowledged {len(log.acknowledged)}, lost {len(lost)}, "
                  f"duplicated {len(duplicated)}, longest interruption {ms:.0f} ms")
     wrong = [f"{n} {what}" for n, what in ((len(lost), "acknowledged writes lost"),

@@ -39,7 +39,7 @@ class Log:
         self.unknown = 0
         self._confirmed = set()
         self._lock = threading.Lock()
-        os.write(self._fd, f"# mmm-lab write run={run} rate={rate:g}\n".encode())
+        os.write(self._fd, f"# mmm-lab write run={run} rate={rate:g} began={time.monotonic_ns() // 1000}\n".encode())
 
     def write(self, kind, seq="-", server="-", text="-"):
         mono, epoch = time.monotonic_ns() // 1000, time.time_ns() // 1000

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The log of `lab write` and what it proves. Pure, except for reading the file.
 
-First line: `# mmm-lab write run=RUN rate=N`. Then one line per event, blank separated:
+First line: `# mmm-lab write run=RUN rate=N began=MONO`. Then one line per event, blank separated:
   ack SEQ MONO EPOCH SERVER MICROSECONDS   the server SERVER acknowledged write SEQ, which took so long
   read SEQ MONO EPOCH SERVER -             a client has seen the row, which confirms it too
   unknown SEQ MONO EPOCH SERVER TEXT       sent, outcome unknown (connection lost in flight)
@@ -17,7 +17,7 @@ import re
 
 from .base import LabError
 
-HEADER = re.compile(r"# mmm-lab write run=(\d+) rate=(\S+)")
+HEADER = re.compile(r"# mmm-lab write run=(\d+) rate=(\S+)(?: began=(\d+))?")
 KINDS = ("ack", "read", "unknown", "failed", "down", "end")
 
 
@@ -29,23 +29,20 @@ class WriteLog:
     failed: set = dataclasses.field(default_factory=set)
     ended: int = 0
     read: set = dataclasses.field(default_factory=set)
+    began: int = 0
 
     def confirmed(self):
         return set(self.acknowledged) | self.read
 
     def interruption(self):
-        """(ms, seq before, seq after) of the longest time between two acknowledgements."""
-        order = sorted(self.acknowledged.items(), key=lambda item: item[1])
+        """(ms, seq before, seq after) of the longest time without an acknowledgement. The run's "start" and "end" stand
+        in for a seq."""
+        edges = [(word, at) for word, at in (("start", self.began), ("end", self.ended)) if at]
+        order = sorted([*self.acknowledged.items(), *edges], key=lambda item: item[1])
         gaps = [(after[1] - before[1], before[0], after[0])
                 for before, after in zip(order, order[1:])]
-        longest = max(gaps, default=(0, None, None))
+        longest = max(gaps, key=lambda gap: gap[0], default=(0, None, None))
         return longest[0] / 1000, longest[1], longest[2]
-
-    def silence_at_end(self):
-        """Milliseconds from the last acknowledgement to the end of the run."""
-        if not self.ended or not self.acknowledged:
-            return 0.0
-        return max(0, self.ended - max(self.acknowledged.values())) / 1000
 
 
 def parse(lines):
@@ -54,7 +51,7 @@ def parse(lines):
     match = HEADER.match(next(lines, ""))
     if not match:
         raise LabError("this is no log of lab write")
-    log.run = int(match[1])
+    log.run, log.began = int(match[1]), int(match[3] or 0)
     for number, line in enumerate(lines, 2):
         words = line.split(maxsplit=5)
         if not line.endswith("\n"):
