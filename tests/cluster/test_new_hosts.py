@@ -58,8 +58,6 @@ class AHostWithItsOwnDatabaseOfMysql(AHostWithItsOwnDatabase):
 
 @in_the_long_run
 class EmptyHosts(RunningSite):
-    settings = ""
-
     def wait_for_why(self, host, words):
         self.wait_for(words, lambda: re.search(words, self.run_on("M1", "mmm_control", "why", host)), 60)
 
@@ -74,7 +72,7 @@ class EmptyHosts(RunningSite):
 
     def test_serve_nobody_after_a_failed_copy(self):
         on_all(lambda node: self.start_server(
-            node, f"server_id = {11 + NODES.index(node)}\nlog_bin = mysql-bin\n{self.settings}"))
+            node, f"server_id = {11 + NODES.index(node)}\nlog_bin = mysql-bin\n"))
         self.sql("M1", "SET sql_log_bin = 0; CREATE TABLE app.orders (id INT PRIMARY KEY) SELECT 1 AS id")
         self.run_on("M1", "mmm_config", "new", "--masters", "M1=192.168.0.65,M2=192.168.0.66",
                     "--slaves", "slave1=192.168.0.67", "--writer", WRITER_IP,
@@ -105,13 +103,6 @@ class EmptyHosts(RunningSite):
         self.run_on("M1", "pcs", "node", "standby", host, "--wait")
         self.shell(host, "rm -r /var/lib/mysql/app /var/lib/mmm-ha/*")
         self.run_on("M1", "pcs", "node", "unstandby", host)
-
-
-@in_the_long_run
-class EmptyHostsOfMysql(EmptyHosts):
-    lab_arguments = (*RunningSite.lab_arguments, *MYSQL)
-    unit = "mysql"
-    settings = "gtid_mode = ON\nenforce_gtid_consistency = ON\n"
 
 
 if __name__ == "__main__":

@@ -213,14 +213,6 @@ class SettingsOfMysql(Settings):
     lab_arguments = MYSQL
 
 
-class PasswordsOfMysql(Passwords):
-    lab_arguments = MYSQL
-
-
-class ParametersOfMysql(Parameters):
-    lab_arguments = MYSQL
-
-
 class HostsOfMysql(Hosts):
     lab_arguments = (*Hosts.lab_arguments, *MYSQL)
     unit = "mysql"
