@@ -20,11 +20,10 @@ from booted.scenarios import SCENARIOS, TAKE_OVER
 SERVER = "mariadb-10.11@machines"  # in the ledger
 KEPT = os.path.join(network.FOLDER, "logs")
 INSTALLED = os.path.join(network.FOLDER, "installed")
-STATE = f"{INSTALLED}.state"  # of the sources of its packages
 
 
 def make_image():
-    """Of the programs that the lab runs, too, so that the ledger knows their sources."""
+    """Of the programs that the lab runs, too."""
     def call(*argv):
         root.run([os.path.join(root.REPOSITORY, argv[0]), *argv[1:]])
     repository = os.path.join(network.FOLDER, "repository")
@@ -34,7 +33,6 @@ def make_image():
     call("tests/packages/build", "--stage", "--debian")
     call("debian/make-repository", "--of", os.path.join(root.OUTPUT, "deb"), repository)
     image.install(INSTALLED, repository)
-    write_file(STATE, ledger.source_state(os.path.join(root.REPOSITORY, "build", "stage")))
 
 
 def look_at_hosts(site, scenario, since):
@@ -124,8 +122,6 @@ def run_all(options, chosen):
     if not options.resume:
         tell("making the packages and the image")
         make_image()
-    with open(STATE, encoding="utf-8") as file:
-        state = file.read()
     for number, three in enumerate(dict.fromkeys(scenario.three for scenario in chosen)):
         site = sites.Site(three)
         scenarios = [each for each in chosen if each.three == three and each is not TAKE_OVER]
@@ -139,7 +135,7 @@ def run_all(options, chosen):
             runs.append(run := in_network(lambda site=site, scenario=scenario: play(site, scenario)))
             figures = "acknowledged {}, lost {}, seconds without writes {}".format(*counted(run))
             print(f"{'failed' if run.broken else 'passed'}: {figures}", *run.broken, sep="\n    ", flush=True)
-            ledger.add(options.ledger, ledger.entry_of(run, SERVER, state))
+            ledger.add(options.ledger, ledger.entry_of(run, SERVER))
             if run.broken:
                 in_network(site.recover)
     return runs

@@ -86,7 +86,7 @@ def is_known_to_differ(scene, node):
     """A comparison has found that, or the applier has stopped at a table that was in doubt."""
     reason, doubts = (scene.attribute(node, f"mmm-{name}-mysql") or "" for name in ("reason", "crashed"))
     table = re.search(rf"applier error .* on table ({SCHEMA}\.\w+)", reason)
-    return "its data differs from" in reason or bool(table and table[1] in doubts)
+    return bool(scene.findings("data_differs", node)) or bool(table and table[1] in doubts)
 
 
 def welcome_back(scene, node):
@@ -99,7 +99,7 @@ def welcome_back(scene, node):
 
 
 def switch_over(scene):
-    scene.move_to(scene.masters()[1])
+    scene.move_to(scene.masters()[1], asks_again=True)
 
 
 def kill_writer(scene):
@@ -130,7 +130,7 @@ def play(scene, faults):
         fault(scene)
 
 
-@scenario(moves=ANY, servers=BOTH)
+@scenario(moves=ANY, servers=BOTH, longest=60)
 def any_sql_through_moves_and_crashes(scene):
     """The seed makes a schema and six clients' statements, and chooses among switchovers, kills and power cuts. In
     the end all hosts have the same definitions, rows and prepared transactions."""
@@ -138,7 +138,7 @@ def any_sql_through_moves_and_crashes(scene):
         play(scene, scene.random.choices((switch_over, kill_writer, kill_replica, cut_power), (2, 3, 3, 1), k=5))
 
 
-@scenario(moves=2, servers=BOTH)
+@scenario(moves=2, servers=BOTH, longest=60)
 def any_sql_through_a_move_and_two_kills(scene):
     """The same in short, with nearly all kinds of SQL at once. A kill costs MyISAM tables a clone, and MariaDB's
     writer can crash by itself at a full-text index."""

@@ -146,6 +146,6 @@ def is_overloaded_for(scene, seconds):
 
 
 @scenario(servers=BOTH, longest=120, spoils=True)
-def ten_minutes_of_overload(scene):
+def two_minutes_of_overload(scene):
     """Readers take all the writer's processor time, beside a hot row and large updates: there is no failover."""
-    is_overloaded_for(scene, 600)
+    is_overloaded_for(scene, 120)

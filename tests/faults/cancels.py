@@ -9,7 +9,7 @@ import subprocess
 from faults.host import switch_on
 from faults.outsider import password
 from faults.promise import commits_wait, stays_closed
-from faults.scenario import BOTH, LOSSLESS, MARIADB, scenario
+from faults.scenario import BOTH, BY_SWITCH, MARIADB, ONLY_COPY, OWN_TOKEN, scenario
 from faults.scene import FOLDER
 from support.lab_cluster import REPOSITORY, THIRD_VOTE_IP, WRITER_IP
 
@@ -19,12 +19,12 @@ def only_clients_reach(scene, node):
     """In one step: while one replica is left, no commit waits. A writer that reached a third vote could win it."""
     own = scene.address(node)
     others = ", ".join([THIRD_VOTE_IP, *(scene.address(other) for other in scene.nodes if other != node)])
-    scene.on_switch(f"""table bridge island {{ chain cut {{ type filter hook forward priority 0;
-                        ip saddr {own} ip daddr {{ {others} }} drop
-                        ip daddr {own} ip saddr {{ {others} }} drop; }}; }}""")
-    try:
-        yield
-    finally:
+    with scene.around_fault(node, "island"):
+        scene.on_switch(f"""table bridge island {{ chain cut {{ type filter hook forward priority 0;
+                            ip saddr {own} ip daddr {{ {others} }} drop
+                            ip daddr {own} ip saddr {{ {others} }} drop; }}; }}""")
+    yield
+    with scene.around_fault(node, "heal"):
         scene.on_switch("delete table bridge island")
 
 
@@ -42,13 +42,13 @@ def histories(scene, *options):
     return [scene.run_on(node, "mmm_control", "history", "--last", "1", *options) for node in scene.nodes]
 
 
-@scenario(moves=1, servers=BOTH, longest=30, cancel_ms=1000)
+@scenario(moves=1, servers=BOTH, longest=30, cancel_ms=1000, lab=BY_SWITCH)
 def the_writer_is_cut_off_under_a_cancelling_client(scene):
     """Only its clients reach the writer, and cancel after a second: they get no OK."""
     cut_until_fenced(scene)
 
 
-@scenario(moves=1, longest=30)
+@scenario(moves=1, longest=30, lab=BY_SWITCH)
 def the_writer_is_cut_off_under_a_jdbc_client(scene):
     """The same with Statement.cancel() of MariaDB's JDBC driver."""
     subprocess.run(["tests/runner/install-packages", "debian/tests/extra-packages:Java"], cwd=REPOSITORY, check=True)
@@ -77,12 +77,12 @@ def a_short_hold(scene):
         scene.shell(node, r"sed -i -E 's/^( *token:).*/\1 8000/' /etc/corosync/corosync.conf")
     scene.run_on("slave1", "corosync-cfgtool", "-R")
     scene.writes_for(1)
-    with only_clients_reach(scene, scene.writer_):
+    with scene.at_once(), only_clients_reach(scene, scene.writer_):
         scene.wait_for("the hold", lambda: "mmm_hold" in scene.shell(scene.writer_, "nft list tables"), 3)
         yield
 
 
-@scenario(longest=15, lab=(*LOSSLESS, "--param", "lease=21", "--my-cnf", "extra_port=3307"),
+@scenario(longest=15, lab=(*OWN_TOKEN, "--param", "lease=21", "--my-cnf", "extra_port=3307"),
           cancel_ms=1000, spoils=True)
 def a_short_break_only_holds_the_clients_back(scene):
     """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
@@ -92,7 +92,7 @@ def a_short_break_only_holds_the_clients_back(scene):
     assert "mmm_hold" not in scene.shell(scene.writer_, "nft list tables")
 
 
-@scenario(longest=40, lab=(*LOSSLESS, "--param", "lease=21"), spoils=True)
+@scenario(longest=40, lab=(*OWN_TOKEN, "--param", "lease=21"), spoils=True)
 def nft_hangs_when_a_hold_should_end(scene):
     """The guard has loaded the library before, and ends the hold. No log claims that nftables is missing."""
     library = "library=$(echo /usr/lib/*/libnftables.so.1)"
@@ -114,7 +114,7 @@ def nft_hangs_when_a_hold_should_end(scene):
     scene.why_is_silent_on("held back")
 
 
-@scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000)
+@scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000, stops_writes=ONLY_COPY)
 def a_killed_commit_is_confirmed(scene):
     """No replica is connected to the writer, and clients cancel. The cluster warns until a replica is back. The second
     time the writer's host is lost instead: nobody is promoted before it returns."""
@@ -144,7 +144,7 @@ def cancels_on_a_healthy_cluster(scene):
     scene.why_is_silent_on("only one copy", 10)
 
 
-@scenario(moves=1, longest=40)
+@scenario(moves=1, longest=40, lab=BY_SWITCH)
 def a_former_writer_returns_with_a_killed_commit(scene):
     """A DBA on the cut-off writer kills the waiting commits, over the socket. When the host is back, no history says
     any more that the failover has lost nothing."""

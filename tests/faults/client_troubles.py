@@ -5,13 +5,13 @@ import contextlib
 import json
 
 from faults.network import accept_in_node, reject_in_node
-from faults.scenario import AVAILABLE, BOTH, LOSSLESS, scenario
+from faults.scenario import AVAILABLE, BOTH, LOSSLESS, ONLY_COPY, scenario
 from faults.scene import LabError
 from support.lab_cluster import PROGRAM, WRITER_IP
 
 
 def close_port(scene, node, packets=""):
-    reject_in_node(scene, node, ("input", f"iifname != lo tcp dport 3306 {packets} reject with tcp reset"))
+    reject_in_node(scene, node, ("input", f"iifname != lo tcp dport 3306 {packets} reject with tcp reset"), fault="firewall")
 
 
 def is_replaced_behind_a_firewall(scene, packets):
@@ -53,7 +53,7 @@ def a_firewall_closes_the_writer(scene):
     is_replaced_behind_a_firewall(scene, "")
 
 
-@scenario(lab=AVAILABLE, longest=60, keeps_all=True)
+@scenario(lab=AVAILABLE, longest=60, keeps_all=True, stops_writes=ONLY_COPY)
 def a_firewall_closes_a_writer_that_may_have_more(scene):
     """The same with durability=available: the writer stays, since a move could lose writes, and loses its readers."""
     close_port(scene, scene.writer_)

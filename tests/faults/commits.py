@@ -219,7 +219,8 @@ def no_replica_hears_the_writer(scene):
     commits wait."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
     tells_that_commits_wait(scene, "since no (semi-sync )?replica", time.time())
-    scene.heal_replication(scene.writer_)
+    with scene.at_once():  # cut-replication-to-all has the lasting cut
+        scene.heal_replication(scene.writer_)
     tells_that_commits_go_on(scene)
 
 

@@ -5,7 +5,7 @@ import os
 import re
 
 from faults.host import switch_on
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, BY_SWITCH, ONLY_COPY, scenario
 
 
 def version(scene, node, name):
@@ -41,7 +41,7 @@ def a_former_writer_brings_an_old_configuration(scene):
     assert all(version(scene, node, "epoch") < higher for node in scene.nodes)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=120)
+@scenario(moves=range(1, 3), servers=BOTH, longest=120, lab=BY_SWITCH, stops_writes=ONLY_COPY)
 def an_old_configuration_is_pushed_as_the_writer_is_lost(scene):
     """A whole saved CIB is refused. Its section "configuration" is taken, when the writer can no longer correct it: nobody is promoted
     on the old records."""

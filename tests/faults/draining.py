@@ -7,7 +7,8 @@ import time
 from faults.cancels import only_clients_reach
 from faults.host import switch_on
 from faults.outsider import password
-from faults.scenario import BOTH, LOSSLESS, MYSQL, enter_again, scenario
+from faults.scenario import BOTH, MYSQL, enter_again, scenario
+from faults.two_servers import PAIRS, VOTER_AND_OWN_TOKEN
 from support.alarms import calm_down
 from support.crowd import crowd
 from support.lab_cluster import WRITER_IP
@@ -16,8 +17,8 @@ from support.waiting import patient
 READER_IPS = ("192.168.0.71", "192.168.0.72", "192.168.0.73")
 LOST_CONNECTION = {2006, 2013}
 POOL_SIZE = 4
-PAIR_WITH_DEVICE = ("--nodes", "M1,M2", "--third-vote", "device", *LOSSLESS)
-PAIR_WITH_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS, "--param", "lease=21")
+PAIR_WITH_DEVICE = PAIRS["device"]
+PAIR_WITH_VOTER = (*VOTER_AND_OWN_TOKEN, "--param", "lease=21")
 
 
 @contextlib.contextmanager
@@ -137,7 +138,8 @@ def a_break_at_the_only_replica_costs_no_request(scene):
         scene.net(scene.other, "cut")
         scene.wait_for("the writer to notice", waits, 3)
         scene.stays(2, "the break", waits)
-        scene.net(scene.other, "heal")
+        with scene.at_once():
+            scene.net(scene.other, "heal")
         scene.writes_go_on()
         scene.writes_for(2)
     scene.note(f"{outcome}, {pool}")

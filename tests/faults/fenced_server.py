@@ -30,7 +30,7 @@ def answers_during_flushes(scene):
 def a_fenced_host_without_pacemaker_stops_its_server(scene):
     """Corosync is killed on the writer, which ends Pacemaker too. Neither a flush nor the Unix socket gives a read."""
     await_leases(scene)
-    scene.shell(scene.writer_, "pkill -KILL -x corosync")
+    scene.signal(scene.writer_, "KILL", "corosync")
     await_failover(scene)
     assert not scene.shell(scene.writer_, "mysql -Ne 'SELECT 1' 2>/dev/null || true")
     assert answers_during_flushes(scene) == 0
@@ -42,9 +42,9 @@ def a_fenced_host_without_pacemaker_stops_its_server(scene):
 def a_fenced_host_with_a_frozen_corosync_survives_a_flush(scene):
     """The writer cannot know that it was fenced. Its lease has run out, and a flush does not remove that rule."""
     await_leases(scene)
-    scene.shell(scene.writer_, "pkill -STOP -x corosync")
+    scene.signal(scene.writer_, "STOP", "corosync")
     await_failover(scene)
     answers = answers_during_flushes(scene)
-    scene.shell(scene.writer_, "pkill -CONT -x corosync")
+    scene.signal(scene.writer_, "CONT", "corosync")
     assert answers == 0
     await_return(scene, scene.writer_)

@@ -13,7 +13,7 @@ from faults import evidence
 from faults.configuration_copies import record_of
 from faults.everyday.backups import held, hold
 from faults.host import leave_the_last_writes_in_the_slaves_relay_log, lose_what_was_not_synced, switch_on
-from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.scenario import BOTH, LOSSLESS, ONLY_COPY, scenario
 from faults.scene import LabError
 from faults.two_servers import await_two_copies, is_alone_on_record
 from mmmlab.topology import ARBITER
@@ -79,7 +79,7 @@ def delete_our_attributes(scene):
                  "--xpath", "/cib/configuration//nvpair[starts-with(@name, 'mmm-')]")
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=150)
+@scenario(moves=range(0, 2), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
 def failover_after_the_records_were_removed(scene):
     """All attributes of mmm-ha are deleted. Then the writer's host is lost while the only other server with the last
     commits is down. The other master is refused, also after another deletion, until these hosts are back."""
@@ -87,7 +87,7 @@ def failover_after_the_records_were_removed(scene):
     scene.wait_for("the term", lambda: "durability=lossless" in record_of(scene, scene.writer_), MONITORS)
     scene.cut_replication(scene.writer_, scene.other)
     scene.writes_go_on()
-    with scene.around_fault("slave1", "stop"):  # a double fault, for which status has promised nothing
+    with scene.around_fault("slave1", "double"):  # a double fault, for which status has promised nothing
         scene.lab("mysqld", "slave1", "stop")
         scene.power(scene.writer_, "off")
     stays_refused(scene, scene.other, "slave1")
@@ -98,7 +98,7 @@ def failover_after_the_records_were_removed(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=TWO_AND_A_VOTER, longest=180)
+@scenario(moves=range(0, 2), servers=BOTH, lab=TWO_AND_A_VOTER, longest=180, stops_writes=ONLY_COPY)
 def failover_after_a_restored_configuration(scene):
     """The writer commits alone. All hosts are shut down and get a cib.xml from before, as by pcs config restore. The
     other master starts first, and is refused until the writer is back."""
@@ -130,7 +130,7 @@ def failover_after_a_restored_configuration(scene):
     await_two_copies(scene)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=150)
+@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=150, stops_writes=ONLY_COPY)
 def no_notes_after_a_power_cut(scene):
     """The writer and the only replica with the last commits lose their power, and that replica boots without its notes.
     The other master is refused until the writer is back."""
@@ -178,7 +178,7 @@ def full_system_disk_stops_acknowledgements(scene):
     scene.wait_for(f"status not to name {NOTES}", lambda: not is_told(), 60)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=150)
+@scenario(moves=range(1, 3), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
 def full_system_disk_hides_a_power_cut(scene):
     """A former writer cannot write its notes, and it alone receives when both masters lose their power. It boots first:
     it has acknowledged nothing, or is refused until the writer is back."""

@@ -27,5 +27,4 @@ class Hook:
         for path in self._files:
             with open(path, encoding="utf-8") as file:
                 events += [line.split() for line in file]
-        usual = {*usual_codes, "servers_not_queried"}  # the lab has no monitoring account
-        return any(words[0] in BAD_NEWS and words[-1] not in usual for words in events)
+        return any(words[0] in BAD_NEWS and words[-1] not in usual_codes for words in events)

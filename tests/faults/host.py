@@ -1,19 +1,22 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Hosts lose their power, stand still, and come back."""
+import contextlib
 import os
 
 from faults.forecasts import forecasts
 from faults.process import SERVERS
-from faults.scenario import BOTH, LOSSLESS, MYSQL, scenario
+from faults.scenario import BOTH, BY_SWITCH, LOSSLESS, MYSQL, ONLY_COPY, enter_again, scenario
 from support.waiting import wait_until
 
 SYNCED_RELAY_LOG = (*LOSSLESS, "--my-cnf", "sync_relay_log=1")
 
 
 def switch_on(scene, *nodes):
-    for node in nodes:
-        scene.power(node, "on")
+    """Several hosts are switched on together, without a wait for writes in between."""
+    with scene.at_once() if len(nodes) > 1 else contextlib.nullcontext():
+        for node in nodes:
+            scene.power(node, "on")
     for node in nodes:
         scene.wait_back(node)
 
@@ -26,6 +29,9 @@ def power_off_the_writers_host(scene):
     scene.writes_go_on()
     assert scene.hosts()[scene.writer_][1:] == ("HARD_OFFLINE", []), scene.show()
     switch_on(scene, scene.writer_)
+
+
+enter_again(power_off_the_writers_host, "with-a-switch", __name__, moves=1, longest=20, lab=BY_SWITCH)
 
 
 @scenario(longest=8)
@@ -51,16 +57,15 @@ def power_off_a_slaves_host(scene):
 @scenario(moves=1, longest=20)
 def the_writers_host_boots_at_once(scene):
     """As after a kernel's panic: the writer's host is gone and back within seconds."""
-    scene.power(scene.writer_, "off")
-    scene.power(scene.writer_, "on")
+    scene.reboot(scene.writer_)
     scene.wait_back(scene.writer_)
     scene.wait_back(scene.other)
     scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=20, timeouts=True)
-def the_writers_host_stands_still(scene):
-    """SIGSTOP to everything on the writer's host, as a paused virtual machine: it is fenced before another one opens."""
+@scenario(moves=1, servers=BOTH, longest=20, timeouts=True, lab=BY_SWITCH)
+def with_a_switch_the_writers_host_stands_still(scene):
+    """SIGSTOP to everything on the writer's host, as a paused virtual machine: it is rebooted before another one opens."""
     scene.power(scene.writer_, "pause")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
@@ -70,8 +75,9 @@ def the_writers_host_stands_still(scene):
 @scenario(moves=range(0, 2), longest=60, timeouts=True)
 def a_host_stands_still_for_a_moment(scene):
     """Everything on the writer's host stops for less than Corosync's token: nothing, or a move, but no second writer."""
-    scene.power(scene.writer_, "pause")
-    scene.power(scene.writer_, "resume")
+    with scene.at_once():
+        scene.power(scene.writer_, "pause")
+        scene.power(scene.writer_, "resume")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
 
@@ -185,7 +191,7 @@ def a_replica_loses_what_was_not_synced(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=120)
+@scenario(moves=range(1, 3), servers=BOTH, longest=120, stops_writes=ONLY_COPY)
 def writer_and_replica_lose_what_was_not_synced(scene):
     """The writer and the only replica that has acknowledged the last writes lose their power together. The other master is refused
     until the writer is back, and nothing is missing."""
@@ -256,7 +262,7 @@ def replicas_cannot_read_their_source(scene):
         scene.wait_for(f"the end of the doubt about {node}", lambda node=node: not scene.attribute(node, "mmm-unproven-mysql"))
 
 
-@scenario(moves=range(0, 2), longest=120)
+@scenario(moves=range(0, 2), longest=120, stops_writes=ONLY_COPY)
 def the_only_acknowledging_replica_cannot_read_its_source(scene):
     """The last writes are in the slave's relay log alone when it loses its power with the writer, and its master.info or
     relay-log.info is empty afterwards: the other master gets these writes, or is refused until the last writer is back."""

@@ -14,7 +14,10 @@ number of the invariant:
   I10 the history of moves is complete and true
   I11 while clients suffer, status has a finding and a hook is told; afterwards there is no finding (truth.py)
   I12 a failover that status has promised just before a single fault works (promised_failover.py)
+  I13 no server restarts, no host is quarantined or cloned, and no operator helps, unless the scenario declares it
+  I14 while a fault leaves a healthy majority, writes resume without an operator (lasting_faults.py)
 """
+import collections
 import itertools
 import re
 
@@ -161,7 +164,30 @@ def check_conduct(before, after, scenario, interruption_ms):
 
 
 def check_hosts(hosts):
-    """hosts: what `mmm_control show` says, host -> (mode, state, roles)."""
-    broken = [f"I5 {host} is {state}" for host, (_, state, _) in hosts.items() if state != "ONLINE"]
-    return broken + [f"I5 {host} has no reader address" for host, (_, state, roles) in hosts.items()
-                     if state == "ONLINE" and not any(role.startswith("reader(") for role in roles)]
+    """hosts: as `mmm_control status --json` lists them."""
+    broken = [f"I5 {host['name']} is {host['state']}" for host in hosts if host["state"] != "ONLINE"]
+    return broken + [f"I5 {host['name']} has no reader address" for host in hosts
+                     if host["state"] == "ONLINE" and not any(role.startswith("reader(") for role in host["addresses"])]
+
+
+def unexplained_restarts(restarts, server_ends):
+    """Both count by node: how often its server has started again, and the faults and clones that may have ended it."""
+    return dict(collections.Counter(restarts) - collections.Counter(server_ends))
+
+
+def check_declared(scenario, restarts, found_apart, were_set_online):
+    """restarts: as unexplained_restarts() gives them. found_apart: (host, code of its reason)."""
+    broken = []
+    if sum(restarts.values()) > scenario.restarts:
+        broken.append(f"I13 servers have restarted without a fault of their own: {restarts}; "
+                      f"the scenario declares {scenario.restarts}")
+    if not scenario.quarantines:
+        broken += [f"I13 {node} was kept apart ({code}), and needed a clone" for node, code in found_apart]
+    if not scenario.flaps:
+        broken += [f"I13 {node} was flapping, and needed set_online" for node in sorted(set(were_set_online))]
+    return broken
+
+
+def is_excused(broken, scenario):
+    """A known fault excuses no lost write, no second writer and no difference between the rows."""
+    return bool(scenario.known_fault) and not any(line.split()[0] in ("I1", "I2", "I3", "I6") for line in broken)

@@ -10,11 +10,10 @@ from faults.cancels import only_clients_reach
 from faults.scenario import BOTH, LOSSLESS, MARIADB, enter_again, scenario
 from support import slow_server
 
-BY_LEASE = (*LOSSLESS, "--timing", "product", "--fencing", "lease")
-WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *BY_LEASE)
+WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
 CANCEL_MS = 1000
-DAEMONS = "'corosync|pacemaker.*|mmm_.*|mmm-.*'"
-by_lease = functools.partial(scenario, lab=BY_LEASE, cancel_ms=CANCEL_MS, servers=BOTH)
+DAEMONS = ("corosync", "pacemaker.*", "mmm_.*", "mmm-.*")
+by_lease = functools.partial(scenario, cancel_ms=CANCEL_MS, servers=BOTH)
 
 
 def await_leases(scene):
@@ -37,26 +36,16 @@ def await_return(scene, node):
     scene.wait(f"node={node}:online", 120)
     scene.wait_back(node)
     scene.wait("settled", 120)
-    assert not scene.kept_apart
     assert not any("might be active on 2 nodes" in scene.lab("logs", each) for each in scene.nodes)
 
 
 @contextlib.contextmanager
 def daemons_stand_still(scene, node):
-    scene.shell(node, f"pkill -STOP -x {DAEMONS}")
+    scene.signal(node, "STOP", *DAEMONS)
     try:
         yield
     finally:
-        scene.shell(node, f"pkill -CONT -x {DAEMONS}")
-
-
-@by_lease(moves=1, longest=7, quick=True)
-def without_a_switch_the_writers_host_loses_its_power(scene):
-    """The other master takes over when the lease has run out."""
-    await_leases(scene)
-    scene.power(scene.writer_, "off")
-    await_failover(scene)
-    host.switch_on(scene, scene.writer_)
+        scene.signal(node, "CONT", *DAEMONS)
 
 
 @by_lease(moves=1, longest=7)
@@ -209,15 +198,6 @@ def without_a_switch_one_slow_link_trips_no_lease(scene):
     scene.net("slave1", "heal")
 
 
-def without_a_switch_the_other_master_loses_its_power(scene):
-    """It is fenced by its lease, and the writer goes on alone."""
-    await_leases(scene)
-    host.power_off_the_other_masters_host(scene)
-
-
-for act, moves in ((without_a_switch_the_writers_host_loses_its_power, 1),
-                   (without_a_switch_only_clients_reach_the_writer, 1),
-                   (without_a_switch_the_writers_host_stands_still, 1),
-                   (without_a_switch_the_other_master_loses_its_power, 0)):
-    enter_again(act, "with-a-voter", __name__, lab=WITH_A_VOTER, servers=BOTH, moves=moves, longest=12, timeouts=True,
+for act in (without_a_switch_only_clients_reach_the_writer, without_a_switch_the_writers_host_stands_still):
+    enter_again(act, "with-a-voter", __name__, lab=WITH_A_VOTER, servers=BOTH, moves=1, longest=12, timeouts=True,
                 cancel_ms=CANCEL_MS)

@@ -13,7 +13,7 @@ import time
 from faults import ledger, record, server_table, turns
 from faults.catalogue import CATALOGUE
 from faults.everyday.versions import LATER_SERIES
-from faults.plan import SEED, Plan, fixed_plan, ledger_name, servers_of, stage_state
+from faults.plan import SEED, Plan, fixed_plan, lab_by_lab, ledger_name, servers_of
 from faults.random_mix import RANDOM, RANDOM_AT_FULL_LOAD
 from faults.scenario import MARIADB
 from mmmlab import servers as kinds
@@ -31,10 +31,10 @@ def jobs_of(options):
             if (not options.servers or server in options.servers)
             and (not options.quick or scenario.quick)
             and (not options.only or any(word in f"{scenario.name}.{server}" for word in options.only))]
-    return sorted(jobs, key=lambda job: (job[1], job[0].lab))
+    return lab_by_lab(jobs)
 
 
-def plan(options, entries, state, why_unavailable):
+def plan(options, why_unavailable):
     """The jobs in their order, and (name of a scenario, server, reason) of those whose server cannot be had."""
     mix = RANDOM_AT_FULL_LOAD if options.full_load else RANDOM
     jobs = [(mix, server, options.seed) for server in options.servers or [MARIADB]] if options.random else jobs_of(options)
@@ -43,12 +43,10 @@ def plan(options, entries, state, why_unavailable):
     jobs = [job for job in jobs if not reasons[job[1]]]
     if options.random:
         return ((mix, server, seed + n) for n, (_, server, seed) in enumerate(itertools.cycle(jobs))), skipped
-    if options.seconds is not None:
-        jobs = turns.longest_waiting_first(jobs, entries, state, ledger_name)
     return jobs, skipped
 
 
-def run(jobs, options, state):
+def run(jobs, options):
     """Returns the results of the jobs that --for has left time for."""
     if options.random:
         jobs = itertools.islice(jobs, options.labs * math.ceil(options.seconds / SHORTEST_MIX_SECONDS))
@@ -57,7 +55,7 @@ def run(jobs, options, state):
         return []
     in_one_lab = min(turns.IN_ONE_LAB, math.ceil(len(runs) / options.labs))
     with tempfile.TemporaryDirectory(prefix="mmm-faults-") as folder:
-        Plan(runs, options.rate, in_one_lab, options.ledger, state, options.cancel_after).save(f"{folder}/plan")
+        Plan(runs, options.rate, in_one_lab, options.ledger, options.cancel_after, options.site).save(f"{folder}/plan")
         journal = Journal(f"{folder}/results")
         step = PyTest(name="faults", tests=("faults/*",), options=(f"--fault-plan={folder}/plan",))
         step.run(Scope(lanes=options.labs, deadline=time.time() + (options.seconds or math.inf)), journal)
@@ -79,16 +77,17 @@ def parse(argv):
     parser.add_argument("--full-load", action="store_true",
                         help="the same while 64 clients write as fast as they can; best with --labs 1")
     parser.add_argument("--for", type=float, dest="seconds", metavar="S",
-                        help="run first what has waited longest, and begin no run after so many seconds")
+                        help="begin no run after so many seconds")
     parser.add_argument("--labs", type=int, default=LANES, choices=range(1, 17), metavar="N",
                         help="clusters at once (2)")
     parser.add_argument("--rate", type=int, default=RATE, metavar="N",
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
     parser.add_argument("--cancel-after", type=int, default=0, metavar="MS",
                         help="the client behaves like an application with this query time-out (tests/lab/README.md)")
+    parser.add_argument("--site", action="store_true", help="every cluster holds an ordinary site's schema, too")
     parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
     parser.add_argument("--record", action="store_true", help="enter the runs in tests/faults/ledger.tsv, and write "
-                        "tests/faults/results.md and the tables in docs/reliability.md and README.md")
+                        "the tables in docs/reliability.md and README.md")
     parser.add_argument("--ledger", metavar="FILE", help="where the runs are entered (build/trials.tsv)")
     parser.add_argument("--join", action="append", default=[], metavar="FILE", help="take over the ledger of another machine first")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
@@ -104,25 +103,9 @@ def parse(argv):
     return options
 
 
-def catalogue_by_server():
-    """What a release runs."""
-    names = {}
-    for name, server, _ in fixed_plan().runs:
-        if name != RANDOM.name:
-            names.setdefault(ledger_name(server), []).append(name)
-    return names
-
-
-def tell_progress(entries, state):
-    for server, names in catalogue_by_server().items():
-        ran = {entry.scenario for entry in entries if entry.server == server and entry.state == state}
-        print(f"{server}: {len(ran.intersection(names))} of {len(names)} scenarios have run on the state {state}")
-
-
 def write_documents(entries):
-    catalogue, state = catalogue_by_server(), ledger.source_state()
-    record.write_document(record.overview(entries, catalogue, state), record.RELIABILITY)
-    record.write_document(f"{record.by_state(entries, state)}\n\n{record.by_scenario(entries, catalogue, state)}", record.RESULTS)
+    listed = [(name, ledger_name(server), seed) for name, server, seed in fixed_plan().runs]
+    record.write_document(record.overview(entries, listed), record.RELIABILITY)
     servers = server_table.table(entries, kinds.KINDS, LATER_SERIES, server_table.scenarios_of_machines())
     record.write_document(servers, record.README)
 
@@ -135,23 +118,17 @@ def main(argv):
     interrupt_on_signals()
     for path in (options.ledger, *options.join):
         try:
-            ledger.read(path)
-            if path != options.ledger:
-                ledger.join(options.ledger, path)
+            ledger.add(options.ledger, *ledger.read(path))
         except (OSError, ValueError) as error:
             sys.exit(f"{path}: {error}")
-    entries = ledger.read(options.ledger)
-    state = stage_state()
-    jobs, skipped = plan(options, entries, state, kinds.why_unavailable)
+    jobs, skipped = plan(options, kinds.why_unavailable)
     try:
-        results = run(jobs, options, state)
+        results = run(jobs, options)
     except KeyboardInterrupt:
         sys.exit("interrupted")
     results += [Result(f"faults/{name}.{server}", SKIPPED, text=reason) for name, server, reason in skipped]
-    entries = ledger.read(options.ledger)
     if options.record:
-        write_documents(entries)
-    tell_progress(entries, state)
+        write_documents(ledger.read(options.ledger))
     print(summary(results))
     return 0 if (results or options.seconds == 0) and all(result.outcome != FAILED for result in results) else 1
 

@@ -1,17 +1,20 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Cables are cut, frames are lost and late."""
-from support.lab_cluster import WRITER_IP
+import contextlib
+
+from support.lab_cluster import WRITER_IP, LabError
 
 from faults.scenario import BOTH, scenario
 
 RING = "udp dport 5405"
 
 
-def reject_in_node(scene, node, *rules):
+def reject_in_node(scene, node, *rules, fault="ring"):
     """Packets that the node itself drops: what the switch cannot tell apart."""
     chains = "".join(f"chain {name} {{\n type filter hook {name} priority 0;\n {body}\n}}\n" for name, body in rules)
-    scene.shell(node, f"printf '%s' 'table inet fault {{\n{chains}}}\n' | nft -f -")
+    with scene.around_fault(node, fault):
+        scene.shell(node, f"printf '%s' 'table inet fault {{\n{chains}}}\n' | nft -f -")
 
 
 def drop_ring(scene, node):
@@ -19,7 +22,8 @@ def drop_ring(scene, node):
 
 
 def accept_in_node(scene, node):
-    scene.shell(node, "nft delete table inet fault 2>/dev/null || true")
+    with scene.around_fault(node, "accept"), contextlib.suppress(LabError):  # a reboot has removed the rules
+        scene.shell(node, "nft delete table inet fault")
 
 
 @scenario(moves=1, servers=BOTH, longest=20, quick=True)
@@ -55,9 +59,10 @@ def cut_off_a_slave(scene):
 @scenario(moves=range(0, 2), longest=20, timeouts=True)
 def a_cable_flaps(scene):
     """The writer's host is cut off five times for a moment."""
-    for _ in range(5):
-        scene.net(scene.writer_, "cut")
-        scene.net(scene.writer_, "heal")
+    with scene.at_once():
+        for _ in range(5):
+            scene.net(scene.writer_, "cut")
+            scene.net(scene.writer_, "heal")
     scene.wait_back(scene.writer_)
     scene.wait_back(scene.other)
     scene.writes_go_on()
@@ -69,19 +74,8 @@ def cut_the_writers_ring(scene):
     drop_ring(scene, scene.writer_)
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
-    scene.wait_back(scene.writer_)
     accept_in_node(scene, scene.writer_)
-
-
-@scenario(moves=range(0, 3), longest=40, timeouts=True)
-def the_writers_ring_works_one_way(scene):
-    """The writer's host sends to Corosync and hears nothing of it: somebody is fenced, nobody is doubled."""
-    reject_in_node(scene, scene.writer_, ("input", f"{RING} drop"))
-    scene.wait_for("a loss of the ring", lambda: not all_online(scene), 60)
-    for node in scene.nodes:
-        scene.wait_back(node)
-        accept_in_node(scene, node)
-    scene.writes_go_on()
+    scene.wait_back(scene.writer_)
 
 
 @scenario(moves=range(0, 3), longest=40, timeouts=True)

@@ -2,18 +2,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Which scenarios run on which servers, and how `tests/run faults` hands its choice to pytest."""
 import dataclasses
+import itertools
 import json
 import os
 
-from faults import ledger
 from faults.catalogue import CATALOGUE
 from faults.everyday.versions import a_new_release_host_by_host
-from faults.on_mysql import ALIKE_ON_MYSQL, ON_NEXT_MYSQL
+from faults.on_mysql import ON_MYSQL, ON_NEXT_MYSQL
 from faults.random_mix import RANDOM
 from faults.scenario import MARIADB, MYSQL, NEXT_MYSQL
 from faults.turns import IN_ONE_LAB, spoilers_last
-from mmmlab import servers as kinds, systems, topology
-from mmmlab.lab import Lab
+from mmmlab import servers as kinds, topology
 
 SYSTEM = os.environ.get("MMM_LAB_SYSTEM") or topology.HOST
 SEED = 1
@@ -26,8 +25,8 @@ class Plan:
     rate: int = 50  # writes a second
     in_one_lab: int = IN_ONE_LAB  # runs at most, so that the lanes get equal shares
     ledger: str = ""  # the file in which the runs are entered, if any
-    state: str = ""  # of the stage when the plan was made
     cancel_ms: int = 0  # Scenario.cancel_ms for all runs
+    has_site: bool = False  # Scenario.has_site for all runs
 
     def save(self, path):
         with open(path, "w", encoding="utf-8") as file:
@@ -43,11 +42,15 @@ def fixed_plan(path=""):
     """That of tests/run's lists, with the runs of one kind of lab behind each other. path: of a ledger."""
     jobs = [(scenario, server, SEED) for scenario in CATALOGUE
             for server in servers_of(scenario, repeats_mysql=scenario.name in ON_NEXT_MYSQL)
-            if server != MYSQL or scenario.name not in ALIKE_ON_MYSQL]
+            if server != MYSQL or MARIADB not in scenario.servers or scenario.name in ON_MYSQL]
     jobs += [(RANDOM, server, seed) for server, seeds in MIX_SEEDS.items() for seed in seeds if SYSTEM == topology.HOST]
-    labs = sorted(ledger.grouped(jobs, lambda job: (job[1], job[0].lab)).items())
-    runs = [(scenario.name, server, seed) for _, alike in labs for scenario, server, seed in spoilers_last(alike)]
-    return Plan(runs, ledger=path, state=stage_state() if path else "")
+    return Plan([(scenario.name, server, seed) for scenario, server, seed in lab_by_lab(jobs)], ledger=path)
+
+
+def lab_by_lab(jobs):
+    def lab_of(job):
+        return job[1], job[0].lab_arguments
+    return [job for _, alike in itertools.groupby(sorted(jobs, key=lab_of), lab_of) for job in spoilers_last(list(alike))]
 
 
 def servers_of(scenario, repeats_mysql=True):
@@ -62,7 +65,3 @@ def servers_of(scenario, repeats_mysql=True):
 def ledger_name(server):
     """What a server does on another system proves nothing for this one."""
     return server if SYSTEM == topology.HOST else f"{server}@{SYSTEM}"
-
-
-def stage_state():
-    return ledger.source_state(Lab.stage(systems.system(SYSTEM)))

@@ -3,7 +3,7 @@
 """Servers and daemons are killed, stopped and frozen."""
 import re
 
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, BY_SWITCH, scenario
 from faults.scene import LabError
 
 FAULT_POINT = "/run/mmm-ha/mysql-mysql.fault"  # ends the agent before a step (tests/cluster/test_fault_points.py)
@@ -203,8 +203,7 @@ def kill_the_configuration_daemon(scene):
         if not scene.shell(host, f"grep -s '{LEFT_DOWN}' /var/log/pacemaker/pacemaker.log || true"):
             raise
         scene.note(f"{host}: {LEFT_DOWN}")  # Pacemaker 2.1.5; docs/reliability.md
-        scene.power(host, "off")
-        scene.power(host, "on")
+        scene.reboot(host)
     scene.wait_for("the cluster at rest", lambda: at_rest(scene), 120)
     scene.wait_back(host)
     scene.wait_back(scene.other)
@@ -216,8 +215,8 @@ def kill_the_fencing_daemon(scene):
     kill_daemon(scene, "pacemaker-fence")
 
 
-@scenario(moves=1, longest=30)
-def kill_the_whole_cluster_manager(scene):
+@scenario(moves=1, longest=30, lab=BY_SWITCH)
+def with_a_switch_kill_the_whole_cluster_manager(scene):
     """SIGKILL to Pacemaker and Corosync on the writer's host at once: it is fenced, the other master takes over."""
     scene.signal(scene.writer_, "KILL", *PACEMAKER, "corosync")
     scene.wait(f"writer={scene.other}")
@@ -225,17 +224,8 @@ def kill_the_whole_cluster_manager(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=1, longest=30, quick=True)
-def kill_corosync(scene):
-    """SIGKILL to Corosync on the writer's host: it is fenced, the other master takes over."""
-    scene.signal(scene.writer_, "KILL", "corosync")
-    scene.wait(f"writer={scene.other}")
-    scene.writes_go_on()
-    scene.wait_back(scene.writer_)
-
-
-@scenario(moves=1, longest=30, timeouts=True)
-def freeze_corosync(scene):
+@scenario(moves=1, longest=30, timeouts=True, lab=BY_SWITCH)
+def with_a_switch_freeze_corosync(scene):
     """SIGSTOP to Corosync on the writer's host: the others take it for lost, fence it and go on."""
     scene.signal(scene.writer_, "STOP", "corosync")
     scene.wait(f"writer={scene.other}")

@@ -11,7 +11,7 @@ import time
 from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.outsider import outsider
-from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, scenario
+from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, ONLY_COPY, scenario
 from faults.scene import LabError
 from support.lab_cluster import PROGRAM, WRITER_IP
 from support.waiting import wait_until
@@ -82,7 +82,7 @@ def slave_as_a_bystander(scene):
 
 # Who acknowledges
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=150)
+@scenario(moves=range(0, 2), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
 def a_replica_outside_acknowledges(scene):
     """A replica outside the cluster has semi-sync on, and alone gets the last writes before the writer's host is lost: the
     cluster has told of that replica, and nobody is promoted before the writer is back."""
@@ -134,7 +134,8 @@ def kill_connecting_replicas(scene, writer):
     scene.note(f"{scene.lab('logs', writer).count('old session, which kept')} sessions had to be ended by the agent")
 
 
-@scenario(moves=1, servers=BOTH, longest=40)
+@scenario(moves=1, servers=BOTH, longest=40,
+          stops_writes="the only replica left is a bystander, which cannot acknowledge")
 def a_slave_that_filters(scene):
     """A reporting slave leaves a table out, and alone receives when the writer's host is lost: it has not acknowledged, and the
     other master fetches nothing from it."""
@@ -466,7 +467,7 @@ def a_promotion_waits(scene):
 
 # Losses that nothing told of
 
-@scenario(moves=range(0, 2), servers=(MARIADB,), longest=150)
+@scenario(moves=range(0, 2), servers=(MARIADB,), longest=150, stops_writes=ONLY_COPY)
 def start_slave_while_the_writer_is_lost(scene):
     """The slave alone has acknowledged, and has not applied. The writer's host is lost, and somebody restarts the slave's
     replication, which drops its relay log: nobody is promoted before the writer is back."""
@@ -481,7 +482,7 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120, stops_writes=ONLY_COPY)
 def the_writer_is_shut_down_while_commits_wait(scene):
     """No replica receives, and somebody shuts the writer's server down, which tells the waiting clients that their commits are
     done: the next writer has them."""

@@ -2,15 +2,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Holds `mmm_control status` to its promise that a failover would work (I12)."""
 import contextlib
+import itertools
 import time
 
+from faults.lasting_faults import ENDED_BY, ENDS_SERVER, RESUME_SECONDS
 from faults.status_answers import StatusAnswers
 from support.waiting import patient
 
-FATAL = {"kill", "freeze", "stop", "off", "pause", "cut", "stall", "fail"}
-MENDING = {"start", "thaw", "on", "resume", "heal", "mend"}
+FATAL = ENDS_SERVER - {"own"}
+MENDING = {*ENDED_BY, "continue"}
 APART = 5      # seconds; faults that are closer count as one double fault
-FAILOVER = 60  # seconds
 
 
 class PromisedFailover:
@@ -20,6 +21,7 @@ class PromisedFailover:
         self._promised_at = None
         self._answers = StatusAnswers(scene, "I12")
         self._broken = []
+        self.forecasts = []  # what status has said of a failover before each single fault
 
     @property
     def broken(self):
@@ -33,23 +35,27 @@ class PromisedFailover:
             self.settle()  # afterwards, since asking takes time, and would lengthen the fault
             return
         self.settle()
-        is_promised = node and word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node)
+        is_promised = node and word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node, word)
         yield
         self._promised_at = time.time() if is_promised else None
         self._last_fault = time.time()
 
-    def _is_promised(self, node):
+    def _is_promised(self, node, word):
         status = self._answers.first()
-        return status is not None and status["writer"] == node and status["failover"]["outcome"] == "survives"
+        outcome = (status["failover"] or {}).get("outcome") if status is not None else None
+        self.forecasts.append(f"{node} {word}: {outcome}")
+        return outcome == "survives" and status["writer"] == node
 
     def settle(self):
         """A failover that is still on its way when something else happens has broken no promise."""
         since, self._promised_at = self._promised_at, None
         if since is None or time.time() < since + 1:
             return
-        back = next((at for at in self._scene.run.acknowledged() if at > since + 0.5), None)
-        if (back or time.time()) > since + patient(FAILOVER) + self._scene.backlog_seconds:
-            self._broken.append(f"I12 status promised a failover, and there was none for {FAILOVER} s")
-        elif not back and (status := self._answers.first()) is not None:
+        writes = [at for at in self._scene.run.acknowledged() if at > since + 0.5]
+        until = [] if self._scene.run.is_stopped else [time.time()]
+        outage = max((later - at for at, later in itertools.pairwise([since, *writes, *until])), default=0)
+        if outage > patient(RESUME_SECONDS) + self._scene.backlog_seconds:
+            self._broken.append(f"I12 status promised a failover, and there was no write for {outage:.0f} s")
+        elif not writes and (status := self._answers.first()) is not None:
             self._broken += [f"I12 status promised a failover, and then: {each['cause']}"
                              for each in status["warnings"] if each["code"] == "promotion_refused"]

@@ -6,7 +6,7 @@ import dataclasses
 import time
 
 from faults.process import PACEMAKER, SERVERS
-from faults.scenario import ANY, LOSSLESS, MARIADB, Scenario
+from faults.scenario import ANY, Scenario
 from faults.scene import LabError
 
 MOST = 5            # faults in a mix
@@ -155,8 +155,7 @@ def restore(scene, node):
             scene.power(node, word)
     # Killed on a host that has just been fenced and has not joined yet: nobody but an operator starts them again.
     if not scene.shell(node, "pgrep -x corosync || true").strip():
-        scene.power(node, "off")
-        scene.power(node, "on")
+        scene.reboot(node)
     scene.heal_replication(node)
     with contextlib.suppress(LabError):
         scene.run_on(scene.member(), "pcs", "node", "unstandby", node)
@@ -164,5 +163,5 @@ def restore(scene, node):
         scene.wait_for(f"{node} may be set online", lambda: "OK:" in scene.control("set_online", node), 120)
 
 
-RANDOM = Scenario("random-mix", mix, "random", ANY, (MARIADB,), LOSSLESS, 600.0, False, True, False, False, fails_promotions=True)
+RANDOM = Scenario("random-mix", mix, "random", moves=ANY, longest=600.0, timeouts=True, fails_promotions=True)
 RANDOM_AT_FULL_LOAD = dataclasses.replace(RANDOM, name="random-mix-at-full-load", at_full_load=True)

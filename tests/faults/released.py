@@ -10,7 +10,7 @@ from faults.scenario import BOTH, scenario
 from mmmlab.dialect import servers_directory
 from support.stage import CLEAN_ENV, REPOSITORY, STAGE
 
-RELEASE = "6a31ed8"
+RELEASE = "beeb671"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 

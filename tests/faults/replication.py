@@ -253,7 +253,7 @@ enter_again(freeze_the_writers_server, "available", __name__, moves=1, lab=AVAIL
 enter_again(the_candidate_gets_the_rest_from_the_slave, "available", __name__, moves=1, lab=AVAILABLE, longest=90, keeps_all=True)
 
 
-@scenario()
+@scenario(longest=60)
 def the_ring_closes_after_a_clone(scene):
     """The other master is quarantined while the writes go on, and is then cloned. Its new binary log begins after the writer's
     position in the ring. The writer replicates from that master again."""

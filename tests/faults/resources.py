@@ -80,7 +80,8 @@ def the_writers_disk_stalls_for_a_moment(scene):
     scene.move_to(scene.other)
     scene.disk(scene.other, "stall")
     scene.stays(4, "the writer stays", lambda: scene.writer() == scene.other)
-    scene.disk(scene.other, "mend")
+    with scene.at_once():
+        scene.disk(scene.other, "mend")
     scene.writes_go_on()
 
 
@@ -103,8 +104,7 @@ def the_writers_disk_fails(scene):
     scene.disk(scene.other, "fail")
     scene.wait(f"writer={scene.writer_}")
     scene.writes_go_on()
-    scene.power(scene.other, "off")
-    scene.power(scene.other, "on")
+    scene.reboot(scene.other)
     scene.wait_back(scene.other)
 
 

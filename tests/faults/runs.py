@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs scenarios in a lab, and judges each run."""
+import collections
 import contextlib
 import dataclasses
 import os
@@ -11,17 +12,18 @@ import traceback
 
 import pytest
 
-from support import shared_lab
+from support import machine, shared_lab
 from support.lab_cluster import REPOSITORY, WRITER_IP, LabError
 from support.waiting import patient
 
-from faults import evidence, invariants, watched
+from faults import evidence, invariants, ordinary_site, watched
+from faults.lasting_faults import LastingFaults
 from faults.promised_failover import PromisedFailover
 from faults.scene import Scene
 from faults.truth import Truth
 
 KEPT = os.path.join(REPOSITORY, "build", "faults")
-CONVERGE_SECONDS = 300  # a rebuilt host of MySQL executes all that was ever written
+CONVERGE_SECONDS = 120
 
 TIDY_SECONDS = 40  # the agent looks at the settings of its server every 30 s
 
@@ -34,8 +36,10 @@ class Run:
     seed: int
     began: str = ""            # UTC, ISO 8601
     seconds: float = 0.0
+    cpu_seconds: float = 0.0
     phases: dict = dataclasses.field(default_factory=dict)  # name -> seconds
     broken: list = dataclasses.field(default_factory=list)
+    is_excused: bool = False   # by the scenario's known fault
     notes: list = dataclasses.field(default_factory=list)
     works: list = dataclasses.field(default_factory=list)  # see Scene.work
     acknowledged: int = 0
@@ -43,6 +47,7 @@ class Run:
     duplicated: int = 0
     interruption: int = 0      # milliseconds, the longest
     moves: int = 0
+    restarts: int = 0          # of servers, that no fault explains
     failed_promotions: int = 0  # their logs are worth a look, also where the scenario provokes them
     two_writers: int = 0       # samples
     samples: int = 0
@@ -58,31 +63,34 @@ class Run:
     @property
     def told(self):
         return (f"{self.acknowledged} acknowledged, {self.lost} lost, {self.duplicated} twice, {self.interruption} ms "
-                f"without writes, moved {self.moves} times, {self.two_writers} of {self.samples} samples with two writers; "
-                + ", ".join(f"{name} {seconds:.0f} s" for name, seconds in self.phases.items()))
+                f"without writes, moved {self.moves} times, {self.restarts} restarts, {self.two_writers} of {self.samples} samples with two writers; "
+                + ", ".join(f"{name} {seconds:.0f} s" for name, seconds in self.phases.items())
+                + f", processor {self.cpu_seconds:.0f} s")
 
 
 class Lane:
     """Runs scenarios in the lab that LAB names, one after the other."""
 
-    def __init__(self, rate, cancel_ms=0):
+    def __init__(self, rate, cancel_ms=0, has_site=False):
         self.name = os.environ["LAB"]
         self._rate = rate
         self._cancel_ms = cancel_ms
+        self._has_site = has_site
 
     def run(self, scenario, server, seed):
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
-        began = time.monotonic()
+        began, cpu_before = time.monotonic(), machine.lane_cpu_seconds()
         try:
             with run.phase("lab"):
-                shared_lab.ensure(("--server", server, *scenario.lab))
+                shared_lab.ensure(("--server", server, *scenario.lab_arguments))
             self._play(scenario, Scene(self.name, server, folder, seed, scenario.nodes), run)
         except (Exception, pytest.fail.Exception) as error:  # the second is the time-out of the test
             run.broken.append(f"{type(error).__name__}: {error}")
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
-        run.seconds = time.monotonic() - began
+        run.seconds, run.cpu_seconds = time.monotonic() - began, machine.lane_cpu_seconds() - cpu_before
+        run.is_excused = invariants.is_excused(run.broken, scenario)
         if run.broken or run.failed_promotions:
             self._keep(run, folder)
         if run.broken or scenario.spoils:
@@ -92,23 +100,28 @@ class Lane:
 
     def _play(self, scenario, scene, run):
         scene.wait_until_whole()
+        scene.forget_flaps()
         truth, promise = Truth(scene), PromisedFailover(scene)
-        scene.around_fault = promise.around
+        lasting = LastingFaults(scene, scenario.votes, expects_writes=not scenario.stops_writes)
+        scene.judges = [lasting, promise]
         before = evidence.state_of(scene)
         try:
-            scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms, scenario.at_full_load)
-            truth.start()
-            with run.phase("fault"):
-                scenario.act(scene)
-            with run.phase("recovery"):
-                self._converge(scene)
+            with ordinary_site.in_use(scene) if scenario.has_site or self._has_site else contextlib.nullcontext():
+                scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms, scenario.at_full_load)
+                truth.start()
+                with run.phase("fault"):
+                    scenario.act(scene)
+                with run.phase("recovery"):
+                    self._converge(scene)
         finally:
             run.broken += truth.stop()
-            scene.stop()
             promise.settle()
-            run.broken += promise.broken
+            scene.stop()
+            run.broken += promise.broken + lasting.broken + scene.broken
             run.notes, run.works = scene.notes, scene.works
-            judge_watch(scene, scenario, run)
+            if promise.forecasts:
+                run.notes.append(f"forecasts: {'; '.join(promise.forecasts)}")
+            judge_watch(scene, scenario, run, lasting.in_place.server_ends)
         with run.phase("checks"):
             judge(scene, scenario, run, before)
             if not scenario.spoils:
@@ -117,11 +130,11 @@ class Lane:
     @staticmethod
     def _converge(scene):
         for node in scene.nodes:
-            scene.wait(f"mysqld={node}:up", CONVERGE_SECONDS)
+            if node not in scene.kept_apart:
+                scene.wait_back(node, CONVERGE_SECONDS)
         scene.rebuild_kept_apart()
         for node in scene.nodes:
-            scene.wait_for(f"{node} ONLINE", lambda node=node: not scene.set_online_if_flapping(node) and
-                           scene.attribute(node, "mmm-state-mysql") == "ONLINE", CONVERGE_SECONDS)
+            scene.wait_for(f"{node} ONLINE", lambda node=node: scene.lasting_verdict_on(node) == "ONLINE", CONVERGE_SECONDS)
         # True of a busy machine, and it would stand for a day. The agent may not have reported it yet.
         if any(scene.shell(node, "corosync-cmapctl -m stats stats.schedmiss || true") for node in scene.nodes):
             scene.note("a host has stood still")
@@ -140,12 +153,15 @@ class Lane:
         shared_lab.save_logs(os.path.join(kept, "nodes.log"))
 
 
-def judge_watch(scene, scenario, run):
+def judge_watch(scene, scenario, run, server_ends):
     """What holds at every moment is told even when the scenario broke off."""
     if not hasattr(scene, "watch"):
         return
     spans = scene.watch.spans()
-    heard = watched.without_silent_holders(spans) if "--fencing" in scenario.lab else spans
+    restarts = invariants.unexplained_restarts(watched.restarts(spans), server_ends + collections.Counter(scene.clones))
+    run.restarts = sum(restarts.values())
+    run.broken += invariants.check_declared(scenario, restarts, scene.found_apart, scene.were_set_online)
+    heard = spans if scenario.has_power_switch else watched.without_silent_holders(spans)
     run.broken += invariants.check_watch(heard, WRITER_IP, scenario.two_by_hand)
     run.two_writers = sum(watched.samples_of(seconds) for _, _, seconds in
                           (watched.reachable_writers(spans, WRITER_IP) if scenario.two_by_hand
@@ -179,8 +195,8 @@ def judge(scene, scenario, run, before):
     if switches > moved:
         run.broken.append(f"I3 acknowledgements changed {switches} times between servers in {moved} moves")
     run.broken += [f"I4 {node} has {text}, which {writer} has not"
-                   for node, text in evidence.errant(scene, writer).items()]
-    run.broken += invariants.check_hosts(scene.hosts())
+                   for node, text in evidence.errant(scene, writer, scene.nodes).items()]
+    run.broken += invariants.check_hosts(scene.status()["hosts"])
     if not scenario.allows(moved):
         run.broken.append(f"I7 the writer moved {moved} times: {sorted(moves.items())}")
     run.broken += invariants.check_left_behind(before, after)

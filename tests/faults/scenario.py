@@ -9,10 +9,26 @@ MARIADB = "mariadb-10.11"
 MYSQL = "mysql-8.0"
 BOTH = (MARIADB, MYSQL)
 NEXT_MYSQL = "mysql-8.4"
-# With the defaults else: what is broken again and again flaps, and an operator sets it online (Scene.wait_back).
+# The cluster of README's "Getting started". A scenario's own arguments replace these.
+AS_IN_README = {"--timing": "product", "--fencing": "lease", "--housekeeping": "4"}
 LOSSLESS = ("--durability", "lossless")
 AVAILABLE = ("--durability", "available")
-ANY = range(0, 1000)
+POWER_SWITCH = ("--fencing", "power")
+BY_SWITCH = (*LOSSLESS, *POWER_SWITCH)
+# For scenarios that change Corosync's token, from which the length of a lease follows.
+OWN_TOKEN = (*BY_SWITCH, "--timing", "quick")
+
+
+@dataclasses.dataclass(frozen=True)
+class Either:
+    """Numbers of moves that are all right, because a race or the seed decides among them."""
+    least: int
+    most: int
+    because: str
+
+
+ONLY_COPY = "only the missing host is known to have all confirmed commits"
+ANY = Either(0, 1000, "the seed chooses the faults")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -23,18 +39,38 @@ class Scenario:
     name: str
     act: object
     area: str                   # the module or folder it is in: process, network, ..
-    moves: object               # how many moves of the writer are right: a number, or a range of them
-    servers: tuple
-    lab: tuple                  # arguments of `lab up`
-    longest: float              # seconds without writes that are right at most, on a quick machine
-    two_by_hand: bool           # a second server is opened by hand: only whom clients reach counts
-    timeouts: bool              # an action may meet its time-out: something is frozen
-    spoils: bool                # the cluster is of no use afterwards: what other scenarios need is gone
-    quick: bool                 # chosen by `tests/run faults --quick`
+    moves: object = 0           # how often the writer moves: a number, or Either
+    servers: tuple = (MARIADB,)
+    lab: tuple = LOSSLESS       # arguments of `lab up`, beside AS_IN_README
+    longest: float = 2.0        # seconds without writes that are right at most, on a quick machine
+    restarts: int = 0           # of servers, beside one for each fault that may end a server
+    quarantines: bool = False   # a host may be quarantined, and is then cloned
+    flaps: bool = False         # a host fails so often that an operator has to set it online
+    stops_writes: str = ""      # why writes rightly wait for the repair, although only a minority has a fault
+    known_fault: str = ""       # of the product, by which this scenario fails
+    has_site: bool = False      # the cluster holds the schema of ordinary_site.py, too
+    two_by_hand: bool = False   # a second server is opened by hand: only whom clients reach counts
+    timeouts: bool = False      # an action may meet its time-out: something is frozen
+    spoils: bool = False        # the cluster is of no use afterwards: what other scenarios need is gone
+    quick: bool = False         # chosen by `tests/run faults --quick`
     keeps_all: bool = False     # no write may be lost, even with durability=available
     cancel_ms: int = 0          # the client is an application that cancels after so long (`lab write --cancel-after`)
     fails_promotions: bool = False  # it breaks a host while that is promoted, which may leave a gap in the moves' numbers
     at_full_load: bool = False  # many clients write as fast as they can, whatever the run's rate is
+
+    @property
+    def lab_arguments(self):
+        defaults = (word for pair in AS_IN_README.items() if pair[0] not in self.lab for word in pair)
+        return ("--monitoring", *defaults, *self.lab)
+
+    @property
+    def has_power_switch(self):
+        arguments = self.lab_arguments
+        return arguments[arguments.index("--fencing") + 1] == "power"
+
+    @property
+    def votes(self):
+        return len(self.nodes) + ("--third-vote" in self.lab)
 
     @property
     def about(self):
@@ -47,7 +83,9 @@ class Scenario:
         return tuple(named.split(",")) if named else NODES
 
     def allows(self, moves):
-        return moves in self.moves if isinstance(self.moves, range) else moves == self.moves
+        if isinstance(self.moves, range):  # TEMP
+            return moves in self.moves
+        return self.moves.least <= moves <= self.moves.most if isinstance(self.moves, Either) else moves == self.moves
 
 
 _entered = []
@@ -58,12 +96,10 @@ def area_of(module):
     return module.split(".")[1]
 
 
-def scenario(moves=0, servers=(MARIADB,), lab=LOSSLESS, longest=60.0, two_by_hand=False, timeouts=False, spoils=False,
-             quick=False, keeps_all=False, cancel_ms=0, fails_promotions=False):
-    """Enters a function into the catalogue, named as it is, with dashes."""
+def scenario(**rules):
+    """Enters a function into the catalogue, named as it is, with dashes. The rules are the fields of Scenario."""
     def enter(act):
-        _entered.append(Scenario(act.__name__.replace("_", "-"), act, area_of(act.__module__), moves, servers, lab, longest,
-                                  two_by_hand, timeouts, spoils, quick, keeps_all, cancel_ms, fails_promotions))
+        _entered.append(Scenario(act.__name__.replace("_", "-"), act, area_of(act.__module__), **rules))
         return act
     return enter
 

@@ -10,9 +10,11 @@ import signal
 import subprocess
 import time
 
-from support.lab_cluster import ADDRESSES, NODES, PROGRAM, RATE, LabCluster, LabError, Writes, environment
+from support.lab_cluster import (ADDRESSES, NODES, PROGRAM, RATE, LabCluster, LabError, Writes, environment,
+                                 reason_code_of, verdict_of)
 from support.lab_queries import LabQueries
 
+from faults import evidence
 from faults.new_words import as_taken_by
 from faults.watched import Watch
 
@@ -36,13 +38,18 @@ class Scene(LabCluster):
         self.server = server
         self.folder = folder
         self.random = random.Random(seed)
-        self.kept_apart = []
+        self.kept_apart = []  # the hosts that are cloned in the end
+        self.found_apart = []  # (host, code of its reason) of those that the scenario has not put there itself
+        self.were_set_online = []
+        self.clones = []
+        self.broken = []
+        self.repairs_at_once = False
         self.notes = []
         self.works = []
         self.backlog_seconds = 0  # that a replica needs, on any machine, for what the scenario has given it
         self._hit = set()
         self._first_boots = {}
-        self.around_fault = lambda node, word: contextlib.nullcontext()
+        self.judges = []  # each has around(node, word)
 
     def begin(self, rate=RATE, cancel_ms=0, at_full_load=False):
         self.writer_, self.other = self.masters()
@@ -94,6 +101,23 @@ class Scene(LabCluster):
 
     # Faults
 
+    @contextlib.contextmanager
+    def around_fault(self, node, word):
+        """Around whatever breaks or repairs a node. lasting_faults.py has the words."""
+        with contextlib.ExitStack() as stack:
+            for judge in self.judges:
+                stack.enter_context(judge.around(node, word))
+            yield
+
+    @contextlib.contextmanager
+    def at_once(self):
+        """The repairs in the block do not wait for writes: the fault is meant to be short."""
+        before, self.repairs_at_once = self.repairs_at_once, True
+        try:
+            yield
+        finally:
+            self.repairs_at_once = before
+
     def lab(self, *arguments, within=180):
         is_fault = arguments[0] in ("mysqld", "power", "net", "disk")
         with self.around_fault(*arguments[1:3]) if is_fault else contextlib.nullcontext():
@@ -123,6 +147,11 @@ class Scene(LabCluster):
     def power(self, node, word):
         self.lab("power", node, word)
 
+    def reboot(self, node):
+        with self.at_once():
+            self.power(node, "off")
+            self.power(node, "on")
+
     def fail_disk_now(self, node):
         """Without the time that the lab's program needs to start."""
         self._hit.add(node)
@@ -139,6 +168,9 @@ class Scene(LabCluster):
         self._hit.update(nodes)
         with self.around_fault(None, "off"), concurrent.futures.ThreadPoolExecutor(len(nodes)) as pool:
             list(pool.map(cut, nodes))
+        for node in nodes:
+            with self.around_fault(node, "off"):
+                pass
 
     def own_disk(self, node):
         """The node, which is not the writer, keeps its data on a disk of its own from now on."""
@@ -150,14 +182,15 @@ class Scene(LabCluster):
     def disk(self, node, word):
         self.lab("disk", node, word)
 
-    def move_to(self, node):
-        """A candidate that is too far behind, or does not replicate, is asked for again, as the refusal says."""
-        def answer():
+    def move_to(self, node, asks_again=False):
+        """asks_again: under a heavy load the candidate may be too far behind, and the operator repeats the command."""
+        told = ""
+
+        def is_accepted():
+            nonlocal told
             told = self.control("move_role", "writer", node)
-            return None if "clients would wait for about" in told or "does not catch up. Nothing" in told else told
-        told = self.wait_for(f"{node} to come near the writer", answer, 120)
-        if not told.startswith("OK: "):
-            raise LabError(f"move_role writer {node}: {told.strip()}")
+            return told.startswith("OK: ")
+        self.wait_for(lambda: f"move_role writer {node}: {told.strip()}", is_accepted, 120 if asks_again else 0)
         self.wait(f"writer={node}")
         self.writes_go_on()
 
@@ -169,7 +202,17 @@ class Scene(LabCluster):
 
     def signal(self, node, number, *names):
         """To every process of the node with such a program; false when there is none."""
-        return self.run_on(node, "sh", "-c", f"pkill -{number} -x '{'|'.join(names)}' && echo met || true").strip() == "met"
+        is_harmless = all(name.startswith("mmm") for name in names)  # no server may end because of our daemons
+        with self.around_fault(node, "continue" if number == "CONT" else "harmless" if is_harmless else "signal"):
+            return self.shell(node, f"pkill -{number} -x '{'|'.join(names)}' && echo met || true").strip() == "met"
+
+    def cut_replication(self, node, *others):
+        with self.around_fault(node, "replication"):
+            super().cut_replication(node, *others)
+
+    def heal_replication(self, node):
+        with self.around_fault(node, "heal-replication"):
+            super().heal_replication(node)
 
     def shell(self, node, text, within=60):
         return self.run_on(node, "sh", "-c", text, within=within)
@@ -276,7 +319,9 @@ class Scene(LabCluster):
 
     def writes_go_on(self, within=60):
         """Until writes are acknowledged that began now or later."""
-        began = time.time()
+        self.writes_after(time.time(), within)
+
+    def writes_after(self, began, within):
         self.wait_for("acknowledged writes", lambda: [t for t in self.run.acknowledged() if t > began][20:], within)
 
     def writes_for(self, seconds):
@@ -294,43 +339,51 @@ class Scene(LabCluster):
             time.sleep(STEP)
 
     def set_online_if_flapping(self, node):
-        """What an operator does who knows why the host left ONLINE so often. True when it was flapping."""
-        flapping = (self.attribute(node, "mmm-reason-mysql") or "").startswith("flapping: ")
+        """True when it was flapping. The judge fails a scenario that has not declared this."""
+        flapping = self.reason_code(node) == "flapping"
         if flapping:
+            self.were_set_online.append(node)
             with contextlib.suppress(LabError):
                 self.control("set_online", node)
         return flapping
 
-    def lasting_verdict_on(self, node):
-        """The reason of a state is told a moment later."""
-        verdict = self.verdict_on(node)
-        if verdict == "ONLINE" and node in (self.writer_, self.other) and self.attribute(node, "master-mysql") is None:
-            return None  # the state from before a quick restart: only the score is taken back at once
-        if verdict != "AWAITING_RECOVERY":
-            return verdict
-        # The reason is read last: the wait of a flapping host ends by itself when the host becomes the writer.
-        return verdict if not self.set_online_if_flapping(node) and self.is_kept_apart(node) else None
+    def forget_flaps(self):
+        """Scenarios share a lab, and each is to meet hosts that have had a quiet hour."""
+        for node in self.nodes:
+            self.shell(node, "cd /run/mmm-ha; flock mysql-mysql.state-lock sed -i 's/^flaps.drops=.*/flaps.drops=0/' "
+                             "mysql-mysql.state $(ls /var/lib/mmm-ha/mysql-mysql.flaps)")
 
-    def is_kept_apart(self, node):
-        reason = self.attribute(node, "mmm-reason-mysql")
-        return reason and not reason.startswith("flapping: ")
+    def lasting_verdict_on(self, node):
+        attributes = self.attributes(node)
+        verdict = verdict_of(attributes)
+        if verdict == "ONLINE" and node in (self.writer_, self.other) and "master-mysql" not in attributes:
+            return None  # the state from before a quick restart: only the score is taken back at once
+        if verdict == "AWAITING_RECOVERY" and reason_code_of(attributes) == "flapping":
+            self.set_online_if_flapping(node)
+            return None
+        return verdict
 
     def wait_back(self, node, within=120, is_apart=lambda: False):
-        """The host serves again, or is kept apart: then it is rebuilt in the end."""
+        """The host serves again, or is kept apart: then it is cloned in the end, and the judge is told."""
         self.wait(f"mysqld={node}:up", within)
         try:
             verdict = self.wait_for(f"{node} to be judged", lambda: self.lasting_verdict_on(node) or is_apart(), within)
         except LabError as error:
             told = [f"{name}={self.attribute(node, f'mmm-{name}-mysql')}" for name in ("state", "reason")]
             raise LabError(f"{error}: {', '.join(told)}") from error
-        if verdict != "ONLINE":
+        if verdict != "ONLINE" and node not in self.kept_apart:
             self.kept_apart.append(node)
+            self.found_apart.append((node, self.reason_code(node)))
             self.note(f"{node} kept apart: {self.attribute(node, 'mmm-reason-mysql')}")
 
     def rebuild_kept_apart(self):
-        """As `mmm_control why` says."""
+        """As `mmm_control why` says. A clone destroys the evidence, so the host is compared first."""
         while self.kept_apart:
-            self.run_on(self.writer(), "mmm_clone", self.kept_apart.pop(), within=300)
+            node, writer = self.kept_apart.pop(), self.writer()
+            if (node, "quarantine") in self.found_apart:
+                self.broken += evidence.check_quarantine(self, node, writer)
+            self.clones.append(node)
+            self.run_on(writer, "mmm_clone", node, within=300)
 
     def environment(self):
         return environment(self.lab_name)

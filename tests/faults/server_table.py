@@ -7,6 +7,7 @@ import subprocess
 from support.lab_cluster import REPOSITORY
 
 from faults import record
+from faults.ledger import PASSED
 
 HEAD = ("server", "system", "in the lab", "upgrade in the lab", "on booted machines")
 FOUR = ("a-move-a-kill-a-lost-host-and-a-clone", "the-four-without-semi-sync")
@@ -25,18 +26,15 @@ def title(server):
 def verdict(results):
     if not results:
         return "-"
-    passed = sum(1 for entry in results if not entry.failed)
-    said = "passed" if passed == len(results) else f"{passed} of {len(results)} scenarios passed" if passed else "failed"
-    if len(results) == 1 and results[0].failed and results[0].passed:
-        said = f"{results[0].failed} of {results[0].failed + results[0].passed} runs failed"
-    return said
+    passed = sum(1 for entry in results if entry.result == PASSED)
+    return "passed" if passed == len(results) else f"{passed} of {len(results)} runs passed" if passed else "failed"
 
 
 def share(results, scenarios):
     """Of a list that seldom runs as a whole."""
     if not results:
         return "-"
-    failed = sum(1 for entry in results if entry.failed)
+    failed = sum(1 for entry in results if entry.result != PASSED)
     return f"{len(results)} of {len(scenarios)} scenarios ran, and {f'{failed} failed' if failed else 'passed'}"
 
 

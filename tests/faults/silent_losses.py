@@ -62,7 +62,8 @@ def take_snapshot(scene, node):
     scene.freeze(node)
     with contextlib.suppress(subprocess.CalledProcessError):  # Pacemaker's temporary files come and go
         copy_disk(scene, node, "", "snapshot")
-    scene.thaw(node)
+    with scene.at_once():
+        scene.thaw(node)
     scene.writes_for(2)
     scene.run_on(node, "pcs", "property", "unset", "maintenance-mode")
     scene.wait("settled")
@@ -84,7 +85,7 @@ def the_writer_is_reverted_to_a_snapshot(scene):
         assert not scene.readers_of(scene.writer_)
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=90, timeouts=True, spoils=True)
+@scenario(moves=1, servers=(MYSQL,), longest=90, timeouts=True, spoils=True, stops_writes="the database is disabled")
 def the_last_writer_lacks_its_last_writes(scene):
     """The database is started while the writer's host has a snapshot's data. That host is refused at once, and the
     other master takes over."""

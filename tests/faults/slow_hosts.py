@@ -7,7 +7,7 @@ import json
 
 from faults.everyday.own_log import follows_on
 from faults.host import switch_on
-from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.scenario import BOTH, BY_SWITCH, OWN_TOKEN, scenario
 
 FENCING_SECONDS = 20
 
@@ -47,7 +47,7 @@ def serves_readers(scene, node):
     return scene.attribute(node, "mmm-state-mysql") == "ONLINE" and "192.168.0.7" in scene.shell(node, "ip -4 address")
 
 
-@scenario(moves=1, longest=45, spoils=True, lab=(*LOSSLESS, "--param", "lease=25"))  # a lease that suits the long token
+@scenario(moves=1, longest=45, spoils=True, lab=(*OWN_TOKEN, "--param", "lease=25"))  # a lease that suits the long token
 def replicas_outlast_a_slow_corosync(scene):
     """The writer's host is lost, and Corosync lists the host for another 22 s. The replicas stay ONLINE."""
     lengthen_token(scene)
@@ -58,7 +58,7 @@ def replicas_outlast_a_slow_corosync(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=45)
+@scenario(moves=1, servers=BOTH, longest=45, lab=BY_SWITCH)
 def replicas_outlast_a_slow_fencing(scene):
     """The writer's host is lost, and fencing takes 20 s. The replicas stay ONLINE with their readers, and the history counts the wait.
     The host that returns replicates at once, though the new writer still has its former connection."""
@@ -76,7 +76,7 @@ def replicas_outlast_a_slow_fencing(scene):
         follows_on(scene, scene.writer_)
 
 
-@scenario(moves=1, longest=45)
+@scenario(moves=1, longest=45, lab=BY_SWITCH)
 def a_writer_is_cut_off_during_a_slow_fencing(scene):
     """The writer lives on without a network for 20 s. It does not claim that a replica has its waiting commits, and no replica is blamed."""
     with slow_fencing(scene), never_logs(scene, scene.nodes, "although a replica had received them", "from ONLINE to REPLICATION_FAIL"):
@@ -87,7 +87,7 @@ def a_writer_is_cut_off_during_a_slow_fencing(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 3), longest=60)
+@scenario(moves=range(0, 3), longest=60, lab=BY_SWITCH)
 def the_writers_server_dies_during_a_slow_fencing(scene):
     """The cluster fences the slave for 20 s when the writer's server is killed. The other master is not blamed for the wait."""
     with slow_fencing(scene), never_logs(scene, (scene.other,), "to REPLICATION_FAIL"):
@@ -123,7 +123,7 @@ def the_last_writer_is_preferred_after_a_power_cut(scene):
         for node in scene.nodes:
             scene.power(node, "off")
         scene.heal_replication(first)
-        with concurrent.futures.ThreadPoolExecutor() as pool:
+        with scene.at_once(), concurrent.futures.ThreadPoolExecutor() as pool:
             list(pool.map(lambda node: scene.power(node, "on"), scene.nodes))
         scene.wait(f"writer={second}", 120)
         scene.writes_go_on()

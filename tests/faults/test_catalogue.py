@@ -7,7 +7,7 @@ import pytest
 
 from faults import ledger
 from faults.catalogue import CATALOGUE
-from faults.plan import Plan, fixed_plan, ledger_name, stage_state
+from faults.plan import Plan, fixed_plan, ledger_name
 from faults.random_mix import RANDOM, RANDOM_AT_FULL_LOAD
 from faults.runs import Lane
 from mmmlab import servers
@@ -19,7 +19,7 @@ def pytest_generate_tests(metafunc):
     path = metafunc.config.option.fault_plan
     plan = Plan.load(path) if path else fixed_plan(metafunc.config.option.ledger)
     cases = []
-    for number, (_, runs) in enumerate(itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab))):
+    for number, (_, runs) in enumerate(itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab_arguments))):
         lab = pytest.mark.lab(f"faults-{number}", most=plan.in_one_lab)
         cases += [pytest.param(plan, SCENARIOS[name], server, seed, marks=lab,
                                id=f"{name}.{server}.{seed}" if path or name == RANDOM.name else f"{name}.{server}")
@@ -36,11 +36,12 @@ def work_text(work):
 def test_scenario(plan, scenario, server, seed):
     if reason := servers.why_unavailable(server):
         pytest.skip(reason)
-    run = Lane(plan.rate, plan.cancel_ms).run(scenario, server, seed)
+    run = Lane(plan.rate, plan.cancel_ms, plan.has_site).run(scenario, server, seed)
     print(f"{run.name} {server} seed {seed}: {run.told}", *run.notes, *map(work_text, run.works), sep="\n      ")
     if plan.ledger:
-        # A build meanwhile changes the stage under the labs.
-        state = plan.state if stage_state() == plan.state else ledger.UNKNOWN
-        ledger.add(plan.ledger, ledger.entry_of(run, ledger_name(server), state))
+        ledger.add(plan.ledger, ledger.entry_of(run, ledger_name(server)))
+    if run.broken and run.is_excused:
+        print(*run.broken, sep="\n")
+        pytest.xfail(scenario.known_fault)
     if run.broken:
         pytest.fail("\n".join(run.broken), pytrace=False)

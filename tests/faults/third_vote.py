@@ -3,10 +3,11 @@
 """Two hosts and a third vote: the cuts and power losses of three hosts, with a quorum device and with a node that only votes."""
 from faults import host, network
 from faults.forecasts import forecasts
-from faults.scenario import AVAILABLE, enter_again
+from faults.scenario import AVAILABLE, POWER_SWITCH, enter_again
 from mmmlab.topology import ARBITER
 
 KINDS = {"with-a-quorum-device": "device", "with-a-voter": "voter"}
+FENCING = {"device": POWER_SWITCH, "voter": ()}  # two nodes with a quorum device cannot fence by the lease
 
 
 def has_three_votes(scene):
@@ -90,8 +91,6 @@ SCENARIOS = (
     (network.cut_off_the_other_master, {"longest": 15}),
     (the_hosts_do_not_reach_each_other, {"moves": range(0, 3), "longest": 40, "timeouts": True}),
     (cut_off_the_arbiter, {"longest": 3}),
-    (host.power_off_the_writers_host, {"moves": 1, "longest": 20}),
-    (host.power_off_the_other_masters_host, {"longest": 15}),
     (power_off_the_arbiter, {"longest": 3}),
     (power_off_arbiter_and_other_master, {"longest": 120}),
     (power_off_all, {"moves": range(0, 2), "longest": 120}),
@@ -104,4 +103,4 @@ RING_CUTS = {
 
 for prefix, vote in KINDS.items():
     for act, rules in (*SCENARIOS, RING_CUTS[vote]):
-        enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *AVAILABLE), **rules)
+        enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *AVAILABLE, *FENCING[vote]), **rules)

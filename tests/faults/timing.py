@@ -6,16 +6,15 @@ import time
 
 from faults.host import switch_on
 from faults.process import kill_the_writers_server
-from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.scenario import BOTH, BY_SWITCH, scenario
 from mmmlab import configure, power
 from mmmlab.lab import Lab
 from support.waiting import patient
 
-AS_INSTALLED = (*LOSSLESS, "--timing", "product")
 STALL = 2.5  # seconds
 
 
-@scenario(lab=AS_INSTALLED, longest=5)
+@scenario(longest=5)
 def hosts_stall_twenty_times(scene):
     """Each host in turn stands still for 2.5 s: nobody is fenced, nothing moves, and status names the value to set."""
     def servers():
@@ -35,7 +34,7 @@ def hosts_stall_twenty_times(scene):
         scene.shell(node, "corosync-cmapctl -m stats -C schedmiss")
 
 
-@scenario(moves=1, lab=AS_INSTALLED, servers=BOTH, longest=10)
+@scenario(moves=1, lab=BY_SWITCH, servers=BOTH, longest=10)
 def the_history_tells_what_a_lost_host_has_cost(scene):
     """The writer's host is lost: the history has the time that the client has waited, and status the fencing."""
     scene.assert_replicates(scene.writer_, scene.other)
@@ -58,7 +57,7 @@ def the_history_tells_what_a_lost_host_has_cost(scene):
     assert f"{scene.writer_} by power, last worked" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
 
 
-@scenario(moves=1, lab=(*AS_INSTALLED, "--nodes", "M1,M2,slave1,slave2,slave3,slave4,slave5"), longest=12)
+@scenario(moves=1, lab=(*BY_SWITCH, "--nodes", "M1,M2,slave1,slave2,slave3,slave4,slave5"), longest=12)
 def one_of_seven_hosts_is_lost(scene):
     """Corosync's default times grow with each host. A new cluster of seven notices a loss as soon as one of three."""
     times = scene.shell("slave1", "corosync-cmapctl -g runtime.config.totem.token runtime.config.totem.consensus")
@@ -66,7 +65,7 @@ def one_of_seven_hosts_is_lost(scene):
     the_history_tells_what_a_lost_host_has_cost(scene)
 
 
-@scenario(moves=1, lab=AS_INSTALLED, longest=120, spoils=True)
+@scenario(moves=1, lab=BY_SWITCH, longest=120, spoils=True)
 def the_fencing_device_comes_back(scene):
     """The device is lost with the writer's host, and is back after more than ten attempts: nobody has to help."""
     def connect_device(path, *nodes):
@@ -85,7 +84,7 @@ def the_fencing_device_comes_back(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, lab=AS_INSTALLED, longest=5, spoils=True)
+@scenario(moves=1, lab=BY_SWITCH, longest=5, spoils=True)
 def a_failover_waits_for_no_slow_fencing_device(scene):
     """Each host has a device that needs 10 s to start, and the writer's server is killed: no device is moved."""
     def stops_of_devices():

@@ -8,7 +8,7 @@ import time
 
 from faults.commits import metric
 from faults.host import switch_on
-from faults.scenario import ANY, BOTH, LOSSLESS, MARIADB, enter_again
+from faults.scenario import ANY, BOTH, BY_SWITCH, LOSSLESS, ONLY_COPY, OWN_TOKEN, enter_again
 from faults.scene import LabError
 from faults.slow_hosts import lengthen_token, slow_fencing
 from mmmlab.topology import ARBITER
@@ -16,6 +16,10 @@ from support.waiting import patient
 
 SECONDS_TO_GO_ALONE = 2
 FAULT_FILE = "/run/mmm-ha/mysql-mysql.fault"
+# Two nodes with a quorum device cannot fence by the lease.
+PAIRS = {"voter": ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS),
+         "device": ("--nodes", "M1,M2", "--third-vote", "device", *BY_SWITCH)}
+VOTER_AND_OWN_TOKEN = ("--nodes", "M1,M2", "--third-vote", "voter", *OWN_TOKEN)
 ONE_COPY = "the latest commits have only one copy"
 
 
@@ -221,6 +225,7 @@ def faults_around_the_records(scene):
     faults = ("kill", "power", "cut")
     first, second = scene.random.choice(faults), scene.random.choice(faults)
     victim = scene.writer_ if scene.random.random() < 0.75 else scene.other
+    scene.repairs_at_once = True  # the moments of the repairs are part of the race
     undo_first = strike(scene, scene.other, first)
     if scene.random.random() < 0.5 and victim == scene.writer_:
         moment = f"{pause(scene, 1.5 if first == 'kill' else 5)} later"
@@ -246,17 +251,17 @@ SCENARIOS = (
     (kill_the_replica, {"longest": 4, "servers": BOTH}),
     (power_off_the_replica, {"longest": 10, "servers": BOTH}),
     (power_off_the_writer, {"moves": 1, "longest": 20, "servers": BOTH}),
-    (lose_the_writer_before_the_replica_has_caught_up, {"moves": range(0, 2), "longest": 120, "servers": BOTH}),
-    (lose_the_writer_before_the_replica_boots, {"moves": range(0, 2), "longest": 120}),
-    (lose_the_new_writer_before_the_former_one_boots, {"moves": range(1, 3), "longest": 120}),
+    (lose_the_writer_before_the_replica_has_caught_up, {"moves": range(0, 2), "longest": 120, "servers": BOTH, "stops_writes": ONLY_COPY}),
+    (lose_the_writer_before_the_replica_boots, {"moves": range(0, 2), "longest": 120, "stops_writes": ONLY_COPY}),
+    (lose_the_new_writer_before_the_former_one_boots, {"moves": range(1, 3), "longest": 120, "stops_writes": ONLY_COPY}),
     (faults_around_the_records, {"moves": ANY, "longest": 180, "timeouts": True, "servers": BOTH}),
 )
 WITH_A_VOTER = (
-    (cut_off_the_writer, {"moves": 1, "longest": 60, "timeouts": True, "spoils": True}),
+    (cut_off_the_writer, {"moves": 1, "longest": 60, "timeouts": True, "spoils": True, "lab": VOTER_AND_OWN_TOKEN}),
     (the_agent_is_killed_between_the_steps, {"moves": ANY, "longest": 30}),
-    (a_host_has_not_confirmed, {"longest": 60, "timeouts": True, "servers": (MARIADB,)}),
+    (a_host_has_not_confirmed, {"longest": 60, "timeouts": True, "stops_writes": "the writer may not go on alone"}),
 )
 
 for prefix, vote, own in (("two-servers-and-a-voter", "voter", WITH_A_VOTER), ("two-servers-and-a-device", "device", ())):
     for act, rules in (*SCENARIOS, *own):
-        enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *LOSSLESS), **rules)
+        enter_again(act, prefix, __name__, **{"lab": PAIRS[vote], **rules})

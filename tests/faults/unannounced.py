@@ -11,7 +11,7 @@ from faults.forgetting import MONITORS, OWN_DISKS, is_open, lacking, why
 from faults.host import switch_on
 from faults.process import SERVERS
 from faults.promise import acknowledging_replicas
-from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
+from faults.scenario import AVAILABLE, BOTH, MYSQL, ONLY_COPY, scenario
 from faults.scene import LabError
 from support.waiting import wait_until
 
@@ -122,7 +122,7 @@ def lose_the_writers_disk(scene):
         scene.fail_disk_now(scene.writer_)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=180)
+@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=180, stops_writes=ONLY_COPY)
 def absent_slave_acknowledges(scene):
     """The slave has left the cluster, and a DBA starts its server and its replication by hand. It alone has the last
     commits when the writer's disk fails. The cluster has told of that replica, and the other master is not promoted
@@ -170,7 +170,7 @@ def cut_the_masters_power(scene):
     scene.cut_power_at_once(scene.writer_, scene.other, unsynced=(scene.writer_,))
 
 
-@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180)
+@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180, stops_writes=ONLY_COPY)
 def syncs_are_switched_off_for_an_import(scene):
     """SET GLOBAL has switched the writer's syncs off. Only the other master has the last commits when both masters lose
     their power. The last writer boots first, and is refused. The other master, whose relay log is synced, takes over

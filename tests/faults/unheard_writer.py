@@ -7,10 +7,10 @@ import subprocess
 
 from faults.cancels import a_short_hold, histories, only_clients_reach
 from faults.host import switch_on
-from faults.leases import BY_LEASE, await_leases, await_return
+from faults.leases import await_leases, await_return
 from faults.outsider import outsider, password
 from faults.promise import acknowledging_replicas, let_acknowledge
-from faults.scenario import BOTH, LOSSLESS, scenario
+from faults.scenario import BOTH, OWN_TOKEN, scenario
 from support.lab_cluster import PROGRAM, WRITER_IP, Writes
 
 SLOW_CLIENTS = """
@@ -47,7 +47,7 @@ def count_holds(scene):
     return scene.lab("logs", scene.writer_).count("no longer blocked")
 
 
-@scenario(moves=1, lab=BY_LEASE, longest=7)
+@scenario(moves=1, longest=7)
 def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
     """Statements take 0.9 s and are cancelled after 1 s, so each commit waits for only 0.1 s. None is lost."""
     await_leases(scene)
@@ -69,7 +69,7 @@ def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
     await_return(scene, scene.writer_)
 
 
-@scenario(servers=BOTH, lab=(*LOSSLESS, "--param", "lease=21"), longest=15, spoils=True)
+@scenario(servers=BOTH, lab=(*OWN_TOKEN, "--param", "lease=21"), longest=15, spoils=True)
 def a_cut_off_writer_stops_confirming_beside_an_external_replica(scene):
     """No commit waits, because an external replica acknowledges. The clients are blocked all the same, and a flush of
     the firewall does not let them in. The note has the window."""
@@ -85,7 +85,7 @@ def a_cut_off_writer_stops_confirming_beside_an_external_replica(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, lab=BY_LEASE, longest=60, timeouts=True, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=60, timeouts=True, spoils=True)
 def commits_that_only_an_external_replica_has_are_recovered(scene):
     """The guard is frozen, which widens its window. When the old writer returns, the history reports the loss, and
     `mmm_control quarantine --sql` gives the rows back."""

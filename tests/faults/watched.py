@@ -78,8 +78,7 @@ def two_writers(spans):
 def reachable(spans, address):
     """When servers accepted writes on hosts that had the writer's address."""
     held = [span for span in spans if span["kind"] == "holder" and span["address"] == address]
-    return [both for server, holder in itertools.product(writable(spans), held)
-            if server["node"] == holder["node"] and (both := intersect(server, holder))]
+    return intersections(writable(spans), held)
 
 
 def reachable_writers(spans, address):
@@ -92,6 +91,18 @@ def intersect(one, other):
     return {**one, "since": since, "until": until} if until > since else None
 
 
+def intersections(spans, others):
+    """The parts of the spans that lie within one of the others on the same node."""
+    by_second = collections.defaultdict(list)
+    for number, other in enumerate(others):
+        for second in range(int(other["since"]), int(other["until"]) + 1):
+            by_second[other["node"], second].append(number)
+    return [both for span in spans
+            for number in sorted({number for second in range(int(span["since"]), int(span["until"]) + 1)
+                                  for number in by_second[span["node"], second]})
+            if (both := intersect(span, others[number]))]
+
+
 def two_holders(spans):
     """(address, node, node, seconds) in which two hosts had an address."""
     return overlaps([span for span in spans if span["kind"] == "holder"], lambda span: span["address"])
@@ -100,10 +111,15 @@ def two_holders(spans):
 def without_silent_holders(spans):
     """An address counts only while its host's server answers. For labs in which a fenced host keeps running, and keeps
     its addresses; whether those answer, two_answers() tells."""
-    servers = [span for span in spans if span["kind"] == "server"]
-    held = [both for holder, server in itertools.product(spans, servers)
-            if holder["kind"] == "holder" and holder["node"] == server["node"] and (both := intersect(holder, server))]
+    held = intersections([span for span in spans if span["kind"] == "holder"],
+                         [span for span in spans if span["kind"] == "server"])
     return [*held, *(span for span in spans if span["kind"] != "holder")]
+
+
+def restarts(spans):
+    """How often the server of each node has started again."""
+    processes = {(span["node"], span["process"]) for span in spans if span["kind"] == "server"}
+    return {node: count - 1 for node, count in collections.Counter(node for node, _ in processes).items()}
 
 
 def two_answers(spans):

@@ -173,8 +173,9 @@ class Conduct(unittest.TestCase):
         self.assertTrue(evidence.TIMED_OUT.search("notice: Result of monitor operation for mysql on M1: Timed Out after 20s"))
 
     def test_hosts_that_do_not_serve_are_told(self):
-        hosts = {"M1": ("master", "ONLINE", ["reader(192.168.0.71)"]), "M2": ("master", "ONLINE", []),
-                 "slave1": ("slave", "HARD_OFFLINE", [])}
+        hosts = [{"name": "M1", "state": "ONLINE", "addresses": ["reader(192.168.0.71)"]},
+                 {"name": "M2", "state": "ONLINE", "addresses": []},
+                 {"name": "slave1", "state": "HARD_OFFLINE", "addresses": []}]
         self.assertEqual(len(invariants.check_hosts(hosts)), 2)
 
     def test_mariadbs_state_of_gtids_is_read(self):
@@ -196,22 +197,22 @@ class TheCatalogue(unittest.TestCase):
 
 class TheTableOfServers(unittest.TestCase):
     def test_says_what_has_run_where(self):
-        def entry(scenario, server, state="now", failed=0):
-            return ledger.Entry(scenario, server, state, "2026-01-01", passed=1, failed=failed)
-        entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7", "before"),
+        def entry(scenario, server, failed=0):
+            return ledger.Entry(scenario, server, 1, "2026-01-01", ledger.FAILED if failed else ledger.PASSED)
+        entries = [entry(server_table.FOUR[0], "mysql-5.7", failed=1), entry(server_table.UPGRADES[1], "mysql-5.7"),
                    entry(server_table.FOUR[0], "mariadb-11.8@debian-13"),
                    entry("a-reboot", "mariadb-11.8@machines"), entry("a-power-cut", "mariadb-11.8@machines", failed=1)]
         lines = server_table.table(entries, ["mysql-5.7", "mariadb-11.8"], {"mysql-5.7": ("mysql-8.0", "mysql-8.4")},
                                    ["a-reboot", "a-power-cut", "a-fencing"])
         self.assertEqual(lines.splitlines()[2:], [
-            "| MySQL 5.7 | Debian 12 | 1 of 2 runs failed | to 8.0 and 8.4: passed | - |",
+            "| MySQL 5.7 | Debian 12 | failed | to 8.0 and 8.4: passed | - |",
             "| MariaDB 11.8 | Debian 12 | - | - | 2 of 3 scenarios ran, and 1 failed |",
             "| MariaDB 11.8 | Debian 13 | passed | - | - |"])
 
     def test_says_how_many_scenarios_of_the_machines_have_passed(self):
         names = server_table.scenarios_of_machines()
         self.assertIn("the-power-of-all-is-pulled", names)
-        entries = [ledger.Entry(name, "mariadb-10.11@machines", "now", "2026-01-01", passed=1) for name in names[:3]]
+        entries = [ledger.Entry(name, "mariadb-10.11@machines", 1, "2026-01-01", ledger.PASSED) for name in names[:3]]
         self.assertEqual(server_table.table(entries, ["mariadb-10.11"], {}, names).splitlines()[2],
                          f"| MariaDB 10.11 | Debian 12 | - | - | 3 of {len(names)} scenarios ran, and passed |")
 

@@ -107,7 +107,8 @@ def test_a_finding_must_end_with_its_trouble(scene):
 
 
 @pytest.mark.parametrize("seconds, writes, finding, is_broken", [
-    (90, [1005], "server_down", False),
+    (90, range(1005, 1090), "server_down", False),
+    (90, [1005], "server_down", True),
     (90, [1080], "server_down", True),
     (10, [], "server_down", False),
     (10, [], "promotion_refused", True),

@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 import tempfile
+import threading
 
 from support.lab_queries import LabError, LabQueries
 from support.waiting import patient, wait_until
@@ -30,6 +31,18 @@ def renaming(user, other):
     return "RENAME USER " + ", ".join(f"{user}@'{address}' TO {other}@'{address}'" for address in ADDRESSES.values())
 
 
+def reason_code_of(attributes):
+    """Why a host is in its state, as lib/model/host/host_reason.h names it."""
+    return attributes.get("mmm-why-mysql", "none").partition(" ")[0]
+
+
+def verdict_of(attributes):
+    """ONLINE, or AWAITING_RECOVERY of a host that is kept apart; None while it is on its way."""
+    state = attributes.get("mmm-state-mysql")
+    kept_apart = state == "AWAITING_RECOVERY" and reason_code_of(attributes) in ("quarantine", "flapping")
+    return state if state == "ONLINE" or kept_apart else None
+
+
 def environment(name=None):
     """That of a lab's commands; without a name it is the lab that LAB names."""
     return {**os.environ, "LAB": name} if name else None
@@ -50,25 +63,35 @@ class Writes:
     def __init__(self, folder, rate=RATE, name=None, patience_ms=250, to=None, cancel_ms=0, workers=4):
         self.log = tempfile.mktemp(prefix="writes-", suffix=".log", dir=folder)
         self.is_stopped = False
+        self._lock, self._read_bytes, self._times, self._servers = threading.Lock(), 0, [], []
         self._process = subprocess.Popen([PROGRAM, "write", "--rate", str(rate), "--log", self.log,
                                           "--workers", str(workers), "--timeout", str(patience_ms),
                                           *(["--to", to] if to else []),
                                           *(["--cancel-after", str(cancel_ms)] if cancel_ms else [])],
                                          stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, env=environment(name))
 
-    def _acknowledgements(self):
-        if not os.path.exists(self.log):
-            return []
-        with open(self.log, encoding="utf-8") as file:
-            return [line.split() for line in file if line.startswith("ack ") and line.endswith("\n")]
+    def _read_on(self):
+        """Waits ask ten times a second, so only the new lines are read."""
+        with self._lock, contextlib.suppress(FileNotFoundError), open(self.log, "rb") as file:
+            file.seek(self._read_bytes)
+            for line in file:
+                if not line.endswith(b"\n"):
+                    break
+                self._read_bytes += len(line)
+                if line.startswith(b"ack "):
+                    _, _, monotonic, epoch, server, *_ = line.decode().split()
+                    self._times.append(int(epoch) / 1e6)
+                    self._servers.append((server, int(monotonic) / 1e6))
 
     def acknowledged(self):
         """The times, in seconds, at which writes were acknowledged."""
-        return sorted(int(words[3]) / 1e6 for words in self._acknowledgements())
+        self._read_on()
+        return sorted(self._times)
 
     def acknowledged_by(self):
         """(server id, seconds of the monotonic clock) of each acknowledged write."""
-        return [(words[4], int(words[2]) / 1e6) for words in self._acknowledgements()]
+        self._read_on()
+        return list(self._servers)
 
     def interruption(self, since, until=float("inf")):
         """The longest time in milliseconds between two acknowledged writes of a span of time. The
@@ -145,18 +168,20 @@ class LabCluster:
     def readers_of(self, host):
         return [role for role in self.hosts()[host][2] if role.startswith("reader(")]
 
-    def attribute(self, node, name):
-        """A node attribute, None when it is not set."""
+    def attributes(self, node):
         found = self.told_by_a_member("crm_mon", "-1", "--output-as=xml", "--include=attributes")
         match = re.search(rf'<node name="{node}">(.*?)</node>', found, re.DOTALL)
-        value = re.search(rf'name="{name}" value="([^"]*)"', match[1]) if match else None
-        return value[1] if value else None
+        return dict(re.findall(r'name="([^"]*)" value="([^"]*)"', match[1])) if match else {}
+
+    def attribute(self, node, name):
+        """A node attribute, None when it is not set."""
+        return self.attributes(node).get(name)
+
+    def reason_code(self, node):
+        return reason_code_of(self.attributes(node))
 
     def verdict_on(self, node):
-        """ONLINE, or AWAITING_RECOVERY of a host that is kept apart; None while it is on its way."""
-        state, reason = self.attribute(node, "mmm-state-mysql"), self.attribute(node, "mmm-reason-mysql") or ""
-        kept_apart = state == "AWAITING_RECOVERY" and reason and not reason.startswith("waits for ")
-        return state if state == "ONLINE" or kept_apart else None
+        return verdict_of(self.attributes(node))
 
     def member(self):
         """A node that is up."""

@@ -42,7 +42,8 @@ def kill_the_writer_while_the_other_master_is_written_to(scene):
     both_are_back(scene)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=90, two_by_hand=True)
+@scenario(moves=range(0, 3), servers=BOTH, longest=90, two_by_hand=True,
+          stops_writes="the other master has rows of its own")
 def lose_the_writer_while_the_other_master_is_written_to(scene):
     """The same, and the writer's server stays away for a while: the other master takes over with everything that
     clients were told, or not at all, however often the cluster tries."""

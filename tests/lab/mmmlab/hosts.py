@@ -71,8 +71,9 @@ def _install(node):
 def _describe(lab):
     first, *others = (Node(lab, host.name) for host in lab.topology.machines)
     first.run([_mmm_config(first), "new", *new_arguments(lab.topology)])
-    # A test that needs the monitoring account asks for it, and an older release does not know its line.
-    text = re.sub(r"(?m)^monitoring_password .*\n", "", _read(first.root(DESCRIPTION)))
+    text = _read(first.root(DESCRIPTION))
+    if not lab.topology.monitoring:
+        text = re.sub(r"(?m)^monitoring_password .*\n", "", text)
     if lab.topology.fencing == "both":
         text = f"fence_by_lease yes\n{text}"
     for node in (first, *others):

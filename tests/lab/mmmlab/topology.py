@@ -67,6 +67,7 @@ class Topology:
     beside: str = ""  # the lab whose network this one shares; "" for none
     timing: str = "quick"  # or "product": see cluster.py
     fencing: str = "power"  # or "lease", or "both" with the lease first
+    monitoring: bool = False  # cluster.conf keeps the monitoring account that `mmm_config new` gives it
     housekeeping: int = 1  # how many times more often than usual the product does its periodic checks
 
     @property
