@@ -17,6 +17,8 @@ SANITIZED_CHECKS = ("tests/build --checks asan",)
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
                    "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
 COMPILE_SECONDS = 3 * 3600
+RELEASE_LANES = 5  # labs at once in the list "all", on two cores
+SANITIZED_LANES = 3  # at most, because these programs need several times the processor time
 
 # One test of each part of the product, as it is installed, through a real cluster.
 PARTS = (
@@ -53,7 +55,7 @@ WRITERS_FAULTS = tuple(f"faults/{name}.mariadb-11.8" for name in (
     "freeze-the-writers-server",
     "the-writer-reads-and-ends-no-commit",
     "power-off-the-writers-host",
-    "the-writers-host-stands-still",
+    "without-a-switch-the-writers-host-stands-still",
     "cut-off-the-writer",
     "the-writer-is-cut-off-under-a-cancelling-client",
     "the-writer-dies-during-a-planned-move",
@@ -88,7 +90,7 @@ SYSTEMS = PyTest(name="systems", tests=("systems/*",), builds=PROGRAMS)
 RECORDED_FAULTS = dataclasses.replace(FAULTS, options=(f"--ledger={LEDGER}",))
 DEBIAN_13 = PyTest(name="debian-13", tests=(*PARTS, *WRITERS_FAULTS), options=RECORDED_FAULTS.options,
                    builds=(*PROGRAMS, "tests/build debian-13"), environment={"MMM_LAB_SYSTEM": "debian-13"})
-BREAKS = PyTest(name="breaks", tests=("breaks/*",), builds=ONE_BUILD, most_lanes=1)
+BREAKS = PyTest(name="breaks", tests=("breaks/*",), builds=ONE_BUILD, most_lanes=2)
 NEW_FILES = CTest(name="new-files", label="new-files", builds=CONFIGURED)
 # The usual build takes many sources in one go, where one can use another's includes, and it tolerates warnings.
 SOURCES = CTest(name="sources", label="unit", folder="build/dev", builds=("tests/build --all dev",))
@@ -103,7 +105,7 @@ FUZZ_SEARCH = CTest(name="fuzz", label="fuzz", folder="build/fuzz", sanitized=Tr
                     builds=("tests/build --configure fuzz", "cmake --build --preset fuzz"),
                     environment={"MMM_FUZZ_SECONDS": os.environ.get("MMM_FUZZ_SECONDS", "3")})
 SANITIZED_COMPONENT = PyTest(name="sanitized-component", tests=COMPONENT.tests, environment=SANITIZED_STAGE,
-                             builds=(*PROGRAMS, "tests/build asan"), sanitized=True)
+                             builds=(*PROGRAMS, "tests/build asan"), sanitized=True, most_lanes=SANITIZED_LANES)
 SANITIZED_CLUSTER = dataclasses.replace(SANITIZED_COMPONENT, name="sanitized-cluster",
                                         tests=("cluster/test_failures.*", *FAILOVERS))
 SANITIZE = (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER)
@@ -118,17 +120,23 @@ def in_full(step):
     return dataclasses.replace(step, may_skip=False)
 
 
+def built_ahead(step):
+    """Compiles the step's own programs during the earlier steps. The first such step waits for all these builds."""
+    return dataclasses.replace(step, builds=tuple(build for build in step.builds if build in PROGRAMS),
+                               builds_ahead=tuple(build for build in step.builds if build not in PROGRAMS))
+
+
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
     # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
     "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
            in_full(dataclasses.replace(NEW_FILES, in_background=True)), COMPONENT,
            in_full(dataclasses.replace(SHORT_CLUSTER, tests=(*ONLY_IN_CI, *SHORT_CLUSTER.tests)))),
-    # Steps that are not split go to the shards in turn. With three shards, those that need the same build meet.
+    # The release test. Steps that are not split go to the shards in turn.
     # The component tests run with sanitizers only; CI runs them without.
-    "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, NEW_FILES, SANITIZED_UNIT, CLUSTER, RECORDED_FAULTS,
-            BREAKS, DEBIAN_13, SANITIZED_COMPONENT,
-            PACKAGES, dataclasses.replace(SYSTEMS, builds=DEBIAN_13.builds), SANITIZED_CLUSTER, BUILDS, SOURCES),
+    "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, RECORDED_FAULTS, CLUSTER, NEW_FILES, BREAKS, BUILDS,
+            *map(built_ahead, (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER, DEBIAN_13,
+                               dataclasses.replace(SYSTEMS, builds=DEBIAN_13.builds), PACKAGES, SOURCES))),
 }
 KINDS = {
     "unit": (UNIT, LINT, SELFTEST),

@@ -34,7 +34,7 @@ def parse(argv):
     parser.add_argument("--only", default="")
     parser.add_argument("--within", type=float, default=math.inf)
     parser.add_argument("--shard", type=shard, default="1/1")
-    parser.add_argument("--labs", type=int, default=LANES, choices=range(1, 17), metavar="N")
+    parser.add_argument("--labs", type=int, choices=range(1, 17), metavar="N")
     parser.add_argument("--resume", action="store_true")
     parser.add_argument("--no-build", action="store_true")
     options = parser.parse_intermixed_args(argv)
@@ -42,6 +42,7 @@ def parse(argv):
         parser.error(f"'{unknown[0]}' is no list and no kind of tests; there are {', '.join(WORDS)}")
     if not options.words and not options.only:
         options.words = ["usual"]
+    options.labs = options.labs or (lists.RELEASE_LANES if "all" in options.words else LANES)
     return options
 
 
@@ -81,25 +82,55 @@ def run_nicely(step, scope, record):
         run_one(step, dataclasses.replace(scope, builds=False), record)
 
 
+def build_ahead(steps, scope, record):
+    """Compiles on the processor time that the labs leave. Unlike a test, a compiler has no time limit to miss."""
+    os.nice(19)
+    done = set()
+    try:
+        for step in steps:
+            journal = record.journal(step)
+            with record.timing(step, only_cpu=True):
+                if step.has_tests(scope, journal):
+                    step.run_builds([command for command in step.builds_ahead if command not in done], journal)
+                    done.update(step.builds_ahead)
+    except (BuildFailed, KeyboardInterrupt):
+        sys.exit(RED)
+
+
+def start(function, *arguments):
+    process = multiprocessing.get_context("fork").Process(target=function, args=arguments)
+    process.start()
+    return process
+
+
+def wait_for_builds(builder, step, record):
+    with record.timing(step):
+        builder.join()
+    if builder.exitcode:
+        raise BuildFailed(step.name)
+
+
 def run(steps, scope, record):
     background = []
+    ahead = [step for step in steps if step.builds_ahead and scope.builds and not record.is_finished(step)]
+    builder = start(build_ahead, ahead, scope, record) if ahead else None
     try:
         for step in steps:
             if record.is_finished(step) or time.time() >= scope.deadline:
                 continue
             say(f"== {step.name}" + (", in the background" if step.in_background else ""))
+            if step in ahead:
+                wait_for_builds(builder, step, record)
             if step.in_background:
                 with record.timing(step):
                     step.build(scope, record.journal(step))  # two builds must not meet in one folder
-                process = multiprocessing.get_context("fork").Process(target=run_nicely, args=(step, scope, record))
-                process.start()
-                background.append(process)
+                background.append(start(run_nicely, step, scope, record))
             else:
                 run_one(step, scope, record)
         for process in background:
             process.join()
     finally:
-        for process in background:
+        for process in filter(None, [builder, *background]):
             process.terminate()
             process.join()
 

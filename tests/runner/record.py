@@ -42,7 +42,7 @@ class Record:
         return Journal(self.folder / f"{step.name}.jsonl")
 
     @contextlib.contextmanager
-    def timing(self, step):
+    def timing(self, step, only_cpu=False):
         """Adds the seconds and processor seconds of the block to those of the step, even if it is interrupted."""
         began = time.monotonic()
         with contextlib.closing(CpuClock()) as clock:
@@ -50,7 +50,7 @@ class Record:
                 yield
             finally:
                 with open(self.folder / f"{step.name}.times", "a", encoding="ascii") as file:
-                    file.write(f"{time.monotonic() - began:.1f} {clock.seconds():.1f}\n")
+                    file.write(f"{0 if only_cpu else time.monotonic() - began:.1f} {clock.seconds():.1f}\n")
 
     def times(self, step):
         """Returns the step's seconds and processor seconds, with its builds and its parts before a --resume."""

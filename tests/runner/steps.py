@@ -78,6 +78,7 @@ def add_failure(journal, name, text):
 class Step:
     name: str
     builds: tuple = ()  # command lines
+    builds_ahead: tuple = ()  # more of them, which run at nice 19 during the earlier steps; never in build/release
     environment: dict = dataclasses.field(default_factory=dict)
     sanitized: bool = False
     is_split: bool = False  # among shards; another step goes to one shard, and only that one needs its build
@@ -90,7 +91,10 @@ class Step:
             self.check(scope, journal)
 
     def build(self, scope, journal):
-        for command in self.builds if scope.builds else ():
+        self.run_builds(self.builds if scope.builds else (), journal)
+
+    def run_builds(self, commands, journal):
+        for command in commands:
             log, watch = f"build/logs/{self.name}-build.log", Stopwatch()
             if call(["sh", "-c", f'{{ {command} 2>&1; echo "exit $?"; }} | tests/runner/progress compiling {log}']):
                 add_failure(journal, f"{self.name}: {command}", f"the build has failed; see {log}")
@@ -131,13 +135,15 @@ class Step:
 class CTest(Step):
     label: str
     folder: str = "build/release"
+    options: tuple = ()
 
     def test(self, scope, journal):
         chosen = ["--tests-regex", re.escape(scope.only), "--no-tests=ignore"] if scope.only else ["--no-tests=error"]
         with tempfile.TemporaryDirectory(prefix="mmm-ctest-") as folder:
             report = os.path.join(folder, "junit.xml")
             status = call(["ctest", "--test-dir", self.folder, "--label-regex", f"^{self.label}$", *chosen, "--quiet",
-                           "--parallel", str(os.cpu_count()), "--output-junit", report], self.environment)
+                           "--parallel", str(os.cpu_count()), "--output-junit", report, *self.options],
+                          self.environment)
             cases = ElementTree.parse(report).iter("testcase") if os.path.exists(report) else ()
             results = [ctest_result(case) for case in cases]
         journal.add(*results)

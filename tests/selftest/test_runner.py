@@ -6,6 +6,7 @@ import dataclasses
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import textwrap
@@ -14,7 +15,7 @@ from unittest import mock
 import pytest
 
 from faults.catalogue import CATALOGUE
-from faults.on_mysql import ALIKE_ON_MYSQL, ON_NEXT_MYSQL
+from faults.on_mysql import ON_MYSQL, ON_NEXT_MYSQL
 from faults.plan import fixed_plan
 from runner import lists, main
 from runner.record import Record
@@ -239,9 +240,37 @@ def test_a_step_in_the_background_runs_nicely_beside_the_next_and_counts(tmp_pat
     assert main.conclude(steps, record) == RED
 
 
-def test_a_build_that_fails_is_red(record, monkeypatch):
+def test_a_build_ahead_runs_once_and_nicely_beside_the_earlier_steps(tmp_path, record, monkeypatch):
     monkeypatch.chdir(TESTS.parent)
-    step = CTest(name="made-up", label="unit", builds=("false",))
+    os.mkfifo(tmp_path / "meeting")
+    (tmp_path / "CTestTestfile.cmake").write_text("""
+        add_test(early grep -x 19 meeting)
+        add_test(late test -e built)
+        set_tests_properties(early PROPERTIES LABELS early TIMEOUT 120)
+        set_tests_properties(late PROPERTIES LABELS late)""")
+    build = f"mkdir {tmp_path}/once && nice >{tmp_path}/meeting && touch {tmp_path}/built"
+    late = CTest(name="made-up", label="late", folder=str(tmp_path), builds_ahead=(build,))
+    steps = [CTest(name="early", label="early", folder=str(tmp_path)), late, dataclasses.replace(late, name="last")]
+    main.run(steps, ONE_LANE, record)
+    assert [result.outcome for step in steps for result in record.journal(step).read()] == [PASSED] * 3
+
+
+def test_no_build_ahead_can_meet_another_in_its_folder():
+    steps = lists.LISTS["all"]
+    assert all(re.fullmatch(r"tests/build --\w+", build) for step in steps for build in step.builds)  # build/release
+    assert {build.split()[-1] for step in steps for build in step.builds_ahead} == {
+        "asan", "debian-13", "dev", "tests/packages/build"}
+
+
+def test_only_the_release_test_has_more_labs():
+    labs = [main.parse(words).labs for words in (["usual"], ["ci"], ["all"], ["all", "--labs=1"])]
+    assert labs == [2, 2, lists.RELEASE_LANES, 1]
+
+
+@pytest.mark.parametrize("when", ["builds", "builds_ahead"])
+def test_a_build_that_fails_is_red(when, record, monkeypatch):
+    monkeypatch.chdir(TESTS.parent)
+    step = CTest(name="made-up", label="unit", **{when: ("false",)})
     with pytest.raises(BuildFailed):
         main.run([step], ONE_LANE, record)
     assert main.conclude([step], record) == RED
@@ -293,5 +322,5 @@ def test_a_lab_is_started_twice_at_most_and_then_shared():
 def test_the_fixed_plan_has_each_scenario():
     runs = fixed_plan().runs
     assert {name for name, _, _ in runs} == {"random-mix", *(scenario.name for scenario in CATALOGUE)}
-    assert {scenario.name for scenario in CATALOGUE if "mysql-8.0" in scenario.servers} >= set(ALIKE_ON_MYSQL)
+    assert {scenario.name for scenario in CATALOGUE if "mysql-8.0" in scenario.servers} >= set(ON_MYSQL)
     assert {name for name, server, _ in runs if server == "mysql-8.4"} >= set(ON_NEXT_MYSQL)
