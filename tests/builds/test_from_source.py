@@ -30,7 +30,9 @@ def test_is_built_tested_and_installed_and_fails_over(monkeypatch):
             (sources / path).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(os.path.join(REPOSITORY, path), sources / path)
         run("chown", "-R", "nobody", folder)
-        said = run(*AS_NOBODY, f"DESTDIR={stage}", "sh", "-ec", "\n".join(commands()), cwd=sources)
+        # The Debian packages test the same optimisation.
+        said = run(*AS_NOBODY, f"DESTDIR={stage}", f"CMAKE_CXX_COMPILER_LAUNCHER={sources}/tests/builds/unoptimised",
+                   "sh", "-ec", "\n".join(commands()), cwd=sources)
         print(re.search(r"100% tests passed, 0 tests failed out of \d{4}", said)[0])
         run("chown", "-R", "root:root", stage)  # as after sudo
         monkeypatch.setenv("MMM_STAGE", str(stage))

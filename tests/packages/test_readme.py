@@ -4,7 +4,6 @@
 import os
 import re
 import shutil
-import subprocess
 import tempfile
 import unittest
 
@@ -15,18 +14,18 @@ from root import REPOSITORY, run
 from support.restores import in_the_long_run
 
 LOCAL_AUTHORITIES = "/usr/local/share/ca-certificates"  # a site's mirror may have a certificate of theirs
-# The tree becomes the root, which the lab's namespaces need. Whatever runs there ends with the command. The clone has the
-# place of this repository, and this machine's ccache, so that the compiler need not repeat what it has done here.
+# The tree becomes the root, which the lab's namespaces need. Whatever runs there ends with the command.
 ENTER = """set -e
-tree=$1 repository=$2 ccache=$3
+tree=$1 repository=$2
 mount --bind "$tree" "$tree"; cd "$tree"
-mkdir -p srv/origin root/.cache/ccache host
+mkdir -p srv/origin host
 mount -t proc proc proc; mount --rbind /sys sys; mount --rbind /dev dev; mount -t tmpfs -o mode=755 tmpfs run
 mount --bind -o ro "$repository" srv/origin
-if [ -d "$ccache" ]; then mount --bind "$ccache" root/.cache/ccache; fi
 pivot_root . host; umount -l host; hash -r
-exec sh -ec "$4"
+exec sh -ec "$3"
 """
+# These tests are about what a clean system lacks. Other tests run optimised programs on both systems.
+UNOPTIMISED = {"DEB_BUILD_OPTIONS": "noopt", "CCACHE_PREFIX": f"{REPOSITORY}/tests/builds/unoptimised"}
 
 
 def block_behind(words):
@@ -60,9 +59,9 @@ class OnACleanDebian12(unittest.TestCase):
 
     @classmethod
     def typed(cls, command, folder=REPOSITORY):
-        ccache = subprocess.getoutput("ccache --get-config cache_dir")
         told = run(["unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private", "--", "sh", "-c", ENTER, "sh",
-                    cls.tree, REPOSITORY, ccache, f"cd {folder}; {command}"], env=debian_tree.environment())
+                    cls.tree, REPOSITORY, f"cd {folder}; {command}"],
+                   env={**debian_tree.environment(), **UNOPTIMISED})
         print(f"# {command}", *told.splitlines()[-12:], sep="\n", flush=True)
         return told
 
