@@ -7,6 +7,7 @@ import os
 import tempfile
 import types
 import unittest
+from unittest import mock
 
 from mmmlab import cli, cluster, conditions, observe, topology
 from mmmlab.base import UsageError
@@ -132,6 +133,19 @@ class Conditions(unittest.TestCase):
         self.world.addresses["slave1"].remove("192.168.0.73")
         self.world.addresses["M2"].append("192.168.0.73")
         self.assertIsNone(conditions.settled(self.world))
+
+    def test_a_wait_for_settled_asks_the_cluster_once_the_servers_are_ready(self):
+        unready = healthy()
+        unready.servers["M1"].read_only = True
+        with (mock.patch.object(observe, "world", side_effect=[unready, self.world, self.world]) as look,
+              mock.patch.object(cluster, "dc_state", return_value="S_IDLE")):
+            conditions.wait(self.lab, "settled", 30)
+        self.assertEqual([call.kwargs["asks_cluster"] for call in look.call_args_list], [False, False, True])
+
+    def test_a_wait_for_one_server_looks_at_no_other(self):
+        with mock.patch.object(observe, "world", return_value=self.world) as look:
+            conditions.wait(self.lab, "mysqld=s1:up", 30)
+        look.assert_called_once_with(self.lab, asks_cluster=False, nodes=["slave1"])
 
     def test_unclean_is_offline_but_not_fenced(self):
         self.world.view.node_state = lambda _name: "unclean"

@@ -3,10 +3,12 @@
 """Conditions for `lab wait`. Each check gets a World and answers None, or what is the case instead."""
 from . import cluster, observe
 from .base import UsageError, wait_until
+from .lab import Lab
 
 POLL_SECONDS = 0.2
 # A wait asks no more than it needs: its looks take processor time from the cluster that it waits for.
-OF_THE_NODES = ("writer", "no-writer", "replicates", "mysqld")
+OF_THE_NODES = ("writer", "no-writer")
+OF_ONE_NODE = ("replicates", "mysqld")
 OF_THE_CLUSTER = ("state", "node", "quorate")
 
 
@@ -77,17 +79,19 @@ def _readers_placed(world):
     return None
 
 
-def settled(world):
-    """One writer with its address, everybody else follows it, every reader has one good home."""
-    trouble = _quorate(world)
-    if trouble:
-        return trouble
+def _all_follow_one_writer(world: observe.World) -> str | None:
     writer, text = _writer(world)
     if writer is None or world.writable != [writer]:
         return text
     others = [n for n in world.running if n != writer and world.replicates(n) != writer]
-    if others:
-        return f"{others[0]}: {world.replication_text(others[0])}, the writer is {writer}"
+    return f"{others[0]}: {world.replication_text(others[0])}, the writer is {writer}" if others else None
+
+
+def settled(world):
+    """One writer with its address, everybody else follows it, every reader has one good home."""
+    trouble = _quorate(world) or _all_follow_one_writer(world)
+    if trouble:
+        return trouble
     waiting = [n for n in world.running if world.view.host_state(n) in (None, "AWAITING_RECOVERY")]
     if waiting:
         return f"{waiting[0]} is {world.view.host_state(waiting[0]) or 'in no state'}"
@@ -140,7 +144,24 @@ def parse(lab, text):
                      "quorate settled)")
 
 
+def _look(lab: Lab, text: str) -> observe.World:
+    """As much of the world as a condition is about."""
+    name, _, argument = text.partition("=")
+    if name in OF_ONE_NODE:
+        return observe.world(lab, asks_cluster=False, nodes=[lab.topology.find(argument.partition(":")[0]).name])
+    return observe.world(lab, asks_cluster=name not in OF_THE_NODES, nodes=[] if name in OF_THE_CLUSTER else None)
+
+
 def wait(lab, text, within):
-    check, name = parse(lab, text), text.partition("=")[0]
-    wait_until(lambda: check(observe.world(lab, name not in OF_THE_NODES, name not in OF_THE_CLUSTER)), within,
-               f"waiting for {text}", POLL_SECONDS)
+    check = parse(lab, text)
+    are_servers_ready = text != "settled"
+
+    def probe():
+        # crm_mon costs more than all the rest, so settled waits for the servers first.
+        nonlocal are_servers_ready
+        if not are_servers_ready:
+            if trouble := _all_follow_one_writer(observe.world(lab, asks_cluster=False)):
+                return trouble
+            are_servers_ready = True
+        return check(_look(lab, text))
+    wait_until(probe, within, f"waiting for {text}", POLL_SECONDS)

@@ -7,6 +7,7 @@ import signal
 
 from . import cluster, database, power, procs, servers
 from .base import Deadline, LabError, wait_until, write_file
+from .dialect import Dialect
 from .node import Node
 
 STOP_SECONDS = 60
@@ -22,6 +23,16 @@ def pids(node, kind):
         if name in kind.process_names and procs.state(pid) not in ("Z", ""):
             found.append(pid)
     return found
+
+
+def runs(node: Node, kind: Dialect) -> bool:
+    """Whether there are pids(). This reads the node's own /proc, so it does not get slower with each further lab."""
+    proc = node.root("/proc")
+    try:
+        commands = (procs.command(pid, proc) for pid in procs.pids(proc))
+        return any(argv and os.path.basename(argv[0]) in kind.process_names for argv in commands)
+    except OSError:
+        raise LabError(f"{node.name} went off") from None
 
 
 def kind_of(node):

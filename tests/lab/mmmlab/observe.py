@@ -64,7 +64,7 @@ class World:
 
 def look_at_server(node, kind):
     """State of one server; a process that does not answer in time is hung, not down."""
-    if not mysqld.pids(node, kind):
+    if not mysqld.runs(node, kind):
         return Server("held" if mysqld.held(node) else "down")
     try:
         with database.node_cursor(node) as cursor:
@@ -85,12 +85,14 @@ def _look_at_node(lab, name, state):
         return Server("off"), []  # its power went while we looked
 
 
-def world(lab, asks_cluster=True, asks_nodes=True):
+def world(lab, asks_cluster=True, nodes=None):
+    """nodes: those whose servers and addresses are looked at; by default all."""
+    nodes = lab.topology.names if nodes is None else nodes
     states = power.states(lab)
     on = [host.name for host in lab.topology.members if asks_cluster and states[host.name] == "on"]
     with concurrent.futures.ThreadPoolExecutor(len(states) + 1) as pool:
         view = pool.submit(cluster.view, lab, on)
-        looks = {n: pool.submit(_look_at_node, lab, n, states[n]) for n in lab.topology.names if asks_nodes}
+        looks = {n: pool.submit(_look_at_node, lab, n, states[n]) for n in nodes}
         seen = {name: look.result() for name, look in looks.items()}
         return World(lab.topology, states, view.result(),
                      {n: s for n, (s, _) in seen.items()}, {n: a for n, (_, a) in seen.items()})

@@ -18,14 +18,14 @@ def netns_id(file):
     return (found.st_dev, found.st_ino)
 
 
-def pids():
-    return [int(entry) for entry in os.listdir("/proc") if entry.isdigit()]
+def pids(proc="/proc"):
+    return [int(entry) for entry in os.listdir(proc) if entry.isdigit()]
 
 
-def _seen_at(pid):
+def _seen_at(pid, proc="/proc"):
     """Where in /proc a process is seen. That is at another thread when only the first one has ended, as of a server
     that was killed while it waits for its disk."""
-    first = f"/proc/{pid}"
+    first = f"{proc}/{pid}"
     if netns_id(f"{first}/ns/net") is None:
         with contextlib.suppress(OSError):
             for thread in os.listdir(f"{first}/task"):
@@ -67,10 +67,10 @@ def nested(pid):
     return len(status(pid).get("NSpid", "").split()) > 1
 
 
-def command(pid):
+def command(pid, proc="/proc"):
     """The argument vector; empty for a zombie or a process that is gone."""
     try:
-        with open(f"{_seen_at(pid)}/cmdline", "rb") as file:
+        with open(f"{_seen_at(pid, proc)}/cmdline", "rb") as file:
             return file.read().decode(errors="replace").rstrip("\0").split("\0")
     except OSError:
         return []
