@@ -33,6 +33,7 @@ class LateModule:
  workload) = map(LateModule, ("conditions", "configure", "database", "disk", "faults", "mmm_files", "mysqld", "network", "power", "rebuild",
                               "servers", "setup", "status", "systems", "verify", "workload"))
 application = LateModule("application")
+logs = LateModule("logs")
 
 
 class Parser(argparse.ArgumentParser):
@@ -80,6 +81,7 @@ def _add_up(commands):
     up.add_argument("--third-vote", choices=topology.THIRD_VOTES, default="")
     up.add_argument("--timing", choices=("quick", "product"), default="quick")
     up.add_argument("--fencing", choices=("power", "lease", "both"), default="power")
+    up.add_argument("--monitoring", action="store_true")
     up.add_argument("--housekeeping", type=_factor, default=1, metavar="N")
     up.add_argument("--config", metavar="DIR")
     up.add_argument("--beside", metavar="LAB")
@@ -168,7 +170,7 @@ def _up(lab, options):
     if files and options.third_vote:
         raise UsageError("MMM's files have no third vote")
     wanted = dataclasses.replace(wanted.with_third_vote(options.third_vote), timing=options.timing, fencing=options.fencing,
-                                 housekeeping=options.housekeeping)
+                                 housekeeping=options.housekeeping, monitoring=options.monitoring)
     if options.beside:
         if files or Lab(options.beside, lab.base).topology.beside:
             raise UsageError("--beside wants a lab with the usual addresses, and cannot have --config")
@@ -260,8 +262,8 @@ def _verify(lab, options):
 
 def _logs(lab, options):
     names = [_node(lab, options).name] if options.node else [host.name for host in lab.topology.machines]
-    for line in status.log_lines(lab, names):
-        print(line)
+    for name in names:
+        sys.stdout.writelines(logs.texts(lab, name))
 
 
 def _down(lab, _options):

@@ -1,26 +1,11 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""`lab status` (a table) and `lab logs`."""
-import contextlib
-import glob
-import os
-
+"""`lab status`: a table."""
 from . import disk, faults, observe
-from .node import Node
 from .topology import ARBITER
 
 HEADINGS = ["host", "address", "power", "cluster", "state", "server", "read_only", "roles",
             "source", "io/sql", "lag", "position"]
-LOGS = [("pacemaker", "var/log/pacemaker/pacemaker.log"),
-        ("pacemakerd", "var/log/pacemaker/pacemakerd.out"),
-        ("corosync", "var/log/cluster/corosync.log"),
-        ("corosync", "var/log/cluster/corosync.out"),
-        ("corosync", "var/log/corosync/corosync.log"),
-        ("quorum", "var/log/units/corosync-q*"),
-        ("haproxy", "var/log/units/haproxy"),
-        ("mysqld", "var/log/units/m*"),
-        ("mysqld", "var/log/mmm-ha/*.log"),
-        ("mysqld", "var/log/mysql/error.log")]
 
 
 def _roles(world, name):
@@ -82,15 +67,3 @@ def status(lab):
         lines.append(f"failed: {failure.get('op_key')} on {failure.get('node')}: "
                      f"{failure.get('exitstatus')} {failure.get('exitreason', '')}".rstrip())
     return lines
-
-
-def log_lines(lab, names):
-    """The nodes' logs, each line with its node and program in front."""
-    for name in names:
-        pid = Node(lab, name).init_pid()
-        root = f"/proc/{pid}/root" if pid else lab.node_path(name, "own")  # only a node that runs shows its other disks
-        for program, pattern in LOGS:
-            for path in sorted(glob.glob(pattern, root_dir=root)):
-                with contextlib.suppress(OSError), open(os.path.join(root, path), encoding="utf-8", errors="replace") as file:
-                    for line in file:
-                        yield f"{name} {program}: {line.rstrip()}"
