@@ -10,6 +10,7 @@ import subprocess
 
 from . import boot, database, fetch, network, passwords, servers
 from .base import CLEAN_ENV, PATIENCE, LabError, run, wait_until
+from .lab import Lab
 from .topology import NETWORK
 
 INSTALL_SECONDS = 120
@@ -90,6 +91,16 @@ def _initialise(lab, name, datadir):
         shown=["initialising", kind.name], **({"input": words} if words else {}))
 
 
+def _empty_data_name(lab: Lab, name: str) -> str:
+    """The empty data directory takes seconds to make, so all labs share it. The version of a server that was fetched never
+    changes; that of a system's own server changes with its program."""
+    kind = servers.of(lab.topology, name)
+    if kind.origin:
+        return f"{kind.name}.data"
+    system = boot.system_of(lab, name)
+    return f"{kind.name}.{system.name}.{int(os.stat(system.tree + kind.binary).st_mtime)}.data"
+
+
 def create(lab, name):
     """For the server of a node, unless it is there. Everything here runs in the switch's namespace, so that `lab down`
     finds it."""
@@ -101,12 +112,9 @@ def create(lab, name):
     shutil.rmtree(directory, ignore_errors=True)
     os.makedirs(directory)
     os.chmod(lab.dir, 0o755)
-    if kind.origin:  # its version never changes, and MySQL takes ten seconds for this
-        empty = fetch.obtain(f"{kind.name}.data", (), lambda work: _initialise(lab, name, os.path.join(work, "prefix")))
-        run(["cp", "-a", "--reflink=auto", "--sparse=always", empty, datadir])
-        shutil.chown(directory, "mysql", "mysql")
-    else:
-        _initialise(lab, name, datadir)
+    empty = fetch.obtain(_empty_data_name(lab, name), (), lambda work: _initialise(lab, name, os.path.join(work, "prefix")))
+    run(["cp", "-a", "--reflink=auto", "--sparse=always", empty, datadir])
+    shutil.chown(directory, "mysql", "mysql")
     _create_accounts(lab, name, directory, datadir)
     with contextlib.suppress(FileNotFoundError):
         os.unlink(os.path.join(datadir, "auto.cnf"))  # each server makes up an identity of its own
