@@ -106,7 +106,6 @@ def create(lab, name):
     finds it."""
     if os.path.isdir(_data(lab, name)):
         return
-    kind = servers.of(lab.topology, name)
     directory = os.path.dirname(_data(lab, name))
     datadir = os.path.join(directory, "new")
     shutil.rmtree(directory, ignore_errors=True)
