@@ -8,7 +8,7 @@ import dataclasses
 class Break:
     name: str
     rule: str
-    noticed_by: str  # for `tests/run usual --only`
+    noticed_by: str  # how the tests' names begin; those of unit tests begin with their program
     changes: tuple  # of (file, text, what stands there instead)
 
 
@@ -51,7 +51,7 @@ BREAKS = (
           "model_promotion_test.",
           (("lib/model/server/durability.h", "value_or(Durability::lossless)", "value_or(Durability::available)"),)),
     Break("clients-on-hosts", "Applications on the cluster's hosts are held back like all others.",
-          "AHold.",
+          "net_test.AHold.",
           (never("lib/net/hold_rules.cpp", "!hold.on_exempt.empty()"),)),
     Break("second-writer", "No host is promoted while another one is writable.",
           "model_promotion_test.",
@@ -69,7 +69,7 @@ BREAKS = (
           "model_writer_test.",
           (("lib/model/writer/writer_lease.cpp", "if (quorate || !rules_.needs_quorum)", "if (true)"),)),
     Break("members-accounts", "The cluster's accounts work only from its hosts.",
-          "TheAccounts.",
+          "mmm_config_test.TheAccounts.",
           (("lib/tools/setup/member_accounts.cpp", "(is_network(*host) || contains(use.earlier_addresses, *host))",
             "contains(use.earlier_addresses, *host)"),)),
     Break("killed-commit", "A commit that MariaDB confirms at a kill is noticed.",
