@@ -3,9 +3,7 @@
 """A cluster of the last release, made by that release's lab and with its packages, gets this version from a repository."""
 import glob
 import os
-import secrets
 import shutil
-import sysconfig
 import tempfile
 import time
 import unittest
@@ -31,8 +29,6 @@ def released_packages(checkout):
     folder = os.path.join(checkout, "build", "packages", "deb")
     if not glob.glob(os.path.join(folder, "*.deb")):
         own = {name: value for name, value in os.environ.items() if not name.startswith("MMM_")}
-        # That release links to libstdc++, and dpkg-shlibdeps must find Debian's before that of a newer compiler.
-        own["LD_LIBRARY_PATH"] = f"/usr/lib/{sysconfig.get_config_var('MULTIARCH')}"
         run(["tests/packages/build", "--stage"], cwd=checkout, env={**own, "GIT_CEILING_DIRECTORIES": os.path.dirname(checkout)})
     return folder
 
@@ -52,7 +48,7 @@ class EarlierLab(LabCluster):
 
 @in_the_long_run
 class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
-    version = "0.6.0"  # apt upgrades only to a higher version
+    version = "0.7.0"
 
     @classmethod
     def setUpClass(cls):
@@ -81,7 +77,18 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
     def install(self, node):
         self.shell(node, f"export DEBIAN_FRONTEND=noninteractive; mkdir -p /run/apt/archives/partial; {APT} update; "
                          f"{APT} install --no-install-recommends mmm-ha")
-        return self.run_on(node, "mmm_control", "--version").split()[1]
+        version = self.run_on(node, "dpkg-query", "--show", "--showformat=${Version}", "mmm-ha-resource-agents").strip()
+        self.assertEqual(self.run_on(node, "mmm_control", "--version").split()[1], version.partition("+")[0])
+        return version
+
+    def newer_packages(self):
+        """Returns their folder and version. apt upgrades only to a higher version, and ours is raised only for a release."""
+        if packages.version() != self.version:
+            return os.path.join(root.OUTPUT, "deb"), packages.version()
+        folder, version = tempfile.mkdtemp(dir=self.folder), f"{self.version}+next"
+        for deb in packages.debs().values():
+            packages.repack(deb, folder, version)
+        return folder, version
 
     def servers(self):
         return [self.run_on(node, "pgrep", "-x", "mysqld|mariadbd") for node in NODES]
@@ -102,21 +109,19 @@ class AClusterOfTheLastRelease(EarlierLab, unittest.TestCase):
                 [self.shell(node, TIMING) for node in NODES],
                 [self.sql(node, "SELECT @@sync_relay_log, @@sync_binlog, @@innodb_flush_log_at_trx_commit, @@server_id, @@skip_name_resolve")
                  for node in NODES],
-                [self.run_on(node, "grep", "-v", "^tls_secret ", "/etc/mmm-ha/cluster.conf") for node in NODES])
+                [self.run_on(node, "cat", "/etc/mmm-ha/cluster.conf") for node in NODES])
 
     def upgrade(self):
         """docs/runbooks.md, without maintenance mode, and what the changelog says to type."""
         writer, other = self.masters()
         servers = self.servers()
-        self.publish(os.path.join(root.OUTPUT, "deb"))
+        debs, version = self.newer_packages()
+        self.publish(debs)
         for node in ("slave1", other, writer):
-            self.assertEqual(self.install(node), packages.version())
+            self.assertEqual(self.install(node), version)
             self.assertIn("returned 0 (ok)", self.shell(node, "crm_resource --resource mysql --validate=10"))
             self.wait_until_whole()
         self.assertEqual((self.writer(), self.servers()), (writer, servers))
-        secret = secrets.token_hex(16)
-        for node in NODES:
-            self.shell(node, f"sed -i '1i tls_secret {secret}' /etc/mmm-ha/cluster.conf")
         for node in (writer, other, "slave1"):
             self.shell(node, "mmm_config host --yes")
         self.shell(writer, "mmm_config apply --yes")
