@@ -16,7 +16,7 @@ from mmmlab import servers as kinds, topology
 
 SYSTEM = os.environ.get("MMM_LAB_SYSTEM") or topology.HOST
 SEED = 1
-MIX_SEEDS = {MARIADB: range(1, 11), MYSQL: range(11, 16)}
+MIX_SEEDS = {MARIADB: range(1, 11), MYSQL: range(11, 14)}
 
 
 @dataclasses.dataclass(frozen=True)

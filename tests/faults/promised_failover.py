@@ -27,12 +27,20 @@ class PromisedFailover:
     def broken(self):
         return self._broken + self._answers.broken
 
+    @property
+    def is_pending(self):
+        """Whether the last fault came with a promise that has not been judged yet."""
+        return self._promised_at is not None
+
     @contextlib.contextmanager
     def around(self, node, word):
         """Around each command of the lab that breaks or mends a node. The node None stands for several at once."""
         if word in MENDING:
             yield
             self.settle()  # afterwards, since asking takes time, and would lengthen the fault
+            return
+        if word == "far-end":  # of the cut that has just begun
+            yield
             return
         self.settle()
         is_promised = node and word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node, word)
@@ -41,7 +49,7 @@ class PromisedFailover:
         self._last_fault = time.time()
 
     def _is_promised(self, node, word):
-        status = self._answers.first()
+        status = self._answers.of(node)  # an earlier fault may have left another host without its cluster
         outcome = (status["failover"] or {}).get("outcome") if status is not None else None
         self.forecasts.append(f"{node} {word}: {outcome}")
         return outcome == "survives" and status["writer"] == node

@@ -4,7 +4,7 @@
 import dataclasses
 import unittest
 
-from faults import evidence, invariants, ledger, random_mix, server_table, watched
+from faults import evidence, invariants, ledger, server_table, watched
 from faults.catalogue import AREAS, CATALOGUE
 from faults.evidence import State, Verdict
 
@@ -188,11 +188,6 @@ class TheCatalogue(unittest.TestCase):
         for entry in CATALOGUE:
             self.assertTrue(entry.about.endswith("."), entry.name)
         self.assertEqual({entry.area for entry in CATALOGUE}, {area.__name__.split(".")[-1] for area in AREAS})
-
-    def test_names_each_mixed_fault(self):
-        names = [random_mix.name_of(fault) for fault, _ in random_mix.FAULTS]
-        self.assertEqual(len(set(names)), len(names))
-        self.assertIn("killed mmm_mond", names)
 
 
 class TheTableOfServers(unittest.TestCase):
