@@ -74,6 +74,18 @@ bool was_log_replaced(db::Server& server, WriterWatch& watch)
     return is_replaced;
 }
 
+/// A monitor reads its facts before it has the lock, and mmm_mond may save newer ones meanwhile.
+/// So only a new reading shows that the writer has less than before.
+model::Transactions written_since(
+    const model::Transactions& before, const model::ServerFacts& facts, db::Server& server)
+{
+    if (auto written = facts.executed.of_writers(); written.covers(before)) {
+        return written;
+    }
+    const auto now = server.read_facts();
+    return now ? now->executed.of_writers() : before;
+}
+
 /// Also those that are down. A host that was removed from the cluster is a stranger.
 Result<> add_other_hosts(
     const ocf::Call& call,
@@ -302,8 +314,8 @@ void survey_replicas(
     const auto& resource = settings.resource;
     auto watch = read_agent_state(resource).writer_watch;
     const bool was_alone = watch.is_alone;
-    const auto written = facts.executed.of_writers();
     const auto before = model::Transactions::parse(watch.executed).value_or({});
+    const auto written = written_since(before, facts, server);
     const bool went_back = was_log_replaced(server, watch) || !written.covers(before);
     if (went_back && before.beyond_has_writes_of(facts.identity, {})) {
         watch.before_reset = watch.executed;
