@@ -152,7 +152,9 @@ def cut_host(hands: Hands, step: Step) -> Remedy:
 
 def cut_link(hands: Hands, step: Step) -> Remedy:
     matches = _between(step.host, step.peer)
-    return _drop(hands, step.host, ("cut-from", "heal"), *(matches if step.variant == "both ways" else matches[:1]))
+    remedy = _drop(hands, step.host, ("cut-from", "heal"), *(matches if step.variant == "both ways" else matches[:1]))
+    with hands.scene.around_fault(step.peer, "far-end"):
+        return remedy
 
 
 def cut_network(hands: Hands, step: Step) -> Remedy:

@@ -25,6 +25,7 @@ class Remedy:
     repair: Callable[[], object] = lambda: None
     finish: Callable[[], object] = lambda: None  # when all faults of the mix are repaired
     command: concurrent.futures.Future | None = None  # runs meanwhile, and gives its failure or nothing
+    refusal: str | None = None  # a failure with these words has left nothing behind
 
 
 class Hands:

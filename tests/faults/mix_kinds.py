@@ -36,7 +36,7 @@ KINDS = (
     Kind("paused", 2, faults.pause, GONE | Trait.HALTS | Trait.VOLATILE),
 
     CUT_OFF,
-    Kind("link cut", 5, faults.cut_link, UNWELL | Trait.LEAVES, Reach.PAIR, ("both ways", "one way"), restarts=1,
+    Kind("link cut", 5, faults.cut_link, UNWELL | Trait.LEAVES, Reach.PAIR, ("both ways", "one way"),
          effect_seconds=PARTITION_SECONDS),
     Kind("network outage", 4, faults.cut_network, GONE, Reach.ALL, remnant=CUT_OFF, is_external=True, restarts=3),
     Kind("replication cut", 2, faults.cut_replication, UNWELL | Trait.STARVES),

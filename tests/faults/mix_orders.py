@@ -103,7 +103,7 @@ def move_writer(hands: Hands, step: Step) -> Remedy:
             hands.insist(hands.console(step), move())
     hands.console(step)
     given = _order(hands, step, move())
-    return Remedy(finish=repeat, command=given)
+    return Remedy(finish=repeat, command=given, refusal="ERROR:")
 
 
 def restart(hands: Hands, step: Step) -> Remedy:
@@ -113,7 +113,7 @@ def restart(hands: Hands, step: Step) -> Remedy:
     def repeat() -> None:
         if given.result() and _attribute(hands, step, "standby") == "on":
             hands.insist(hands.console(step), command)
-    return Remedy(finish=repeat, command=given)
+    return Remedy(finish=repeat, command=given, refusal="Nothing was changed")
 
 
 def clone(hands: Hands, step: Step) -> Remedy:
@@ -128,8 +128,13 @@ def clone(hands: Hands, step: Step) -> Remedy:
 
 
 def back_up(hands: Hands, step: Step) -> Remedy:
-    given = hands.start(*hands.running(step.hosts), f"mmm_backup --writer --dest-dir {BACKUPS}")
-    return Remedy(finish=lambda: hands.scene.shell(step.host, f"rm -rf {BACKUPS}"), command=given)
+    def finish() -> None:
+        if given.result():  # status rightly warns until a backup has succeeded
+            hands.insist(step.host, command)
+        hands.scene.shell(step.host, f"rm -rf {BACKUPS}")
+    command = f"mmm_backup --writer --dest-dir {BACKUPS}"
+    given = hands.start(*hands.running(step.hosts), command)
+    return Remedy(finish=finish, command=given)
 
 
 def _prepare_apply(hands: Hands, console: str) -> None:

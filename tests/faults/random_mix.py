@@ -95,7 +95,7 @@ class Mix:
             self._scene.broken.append(f"I9 a command has failed in a healthy cluster: {failure}")
         if not each.step.kind.is_held:
             self._log(f"{each.step}: {failure or 'done'}")
-            if failure:
+            if failure and not (each.remedy.refusal and each.remedy.refusal in failure):
                 each.due = math.inf  # What it has left behind stays until the operator repeats it.
 
     def _tend(self) -> None:
