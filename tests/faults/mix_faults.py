@@ -10,7 +10,7 @@ from faults.process import PACEMAKER, SERVERS
 from mmmlab import network
 
 # systemd gives a service no HOME, so the agents do not read root's option file.
-START_CLUSTER = "env -u HOME PCMK_logfacility=none PCMK_logpriority=info systemctl start pacemaker"
+START_CLUSTER = "env -u HOME PCMK_logfacility=none PCMK_logpriority=info systemctl start corosync pacemaker"
 FIREWALL = "/etc/nftables.conf"
 SAVE_FIREWALL = f"cp -n {FIREWALL} {FIREWALL}.orig; {{ echo 'flush ruleset'; nft list ruleset; }} >{FIREWALL}"
 
@@ -25,8 +25,13 @@ def _signal(hands: Hands, step: Step, number: str, *names: str) -> None:
         raise NotNow(f"{names[0]} does not run")
 
 
-def _end_cluster(hands: Hands, step: Step, number: str, *names: str) -> Remedy:
-    """Signals daemons so that Pacemaker ends. The operator starts it again when it has, as systemctl would."""
+def _start_cluster(hands: Hands, step: Step) -> None:
+    with hands.scene.around_fault(*hands.running(step.hosts), "continue"):
+        hands.scene.shell(step.host, START_CLUSTER)
+
+
+def _end_pacemaker(hands: Hands, step: Step, number: str, *names: str) -> Remedy:
+    """The operator starts Pacemaker again once it has ended, as systemctl would."""
     def pacemakerd() -> tuple[int, str]:
         hands.running(step.hosts)
         return hands.scene.boot_of(step.host), hands.scene.shell(step.host, "pgrep -x pacemakerd || true")
@@ -34,8 +39,7 @@ def _end_cluster(hands: Hands, step: Step, number: str, *names: str) -> Remedy:
     def start() -> None:
         if before[1] and pacemakerd() == before:
             raise NotNow(f"Pacemaker has not ended on {step.host}")
-        with hands.scene.around_fault(*hands.running(step.hosts), "continue"):
-            hands.scene.shell(step.host, START_CLUSTER)
+        _start_cluster(hands, step)
     before = pacemakerd()
     _signal(hands, step, number, *names)
     return Remedy(start)
@@ -71,15 +75,17 @@ def kill_pacemakerd(hands: Hands, step: Step) -> Remedy:
 
 def kill_pacemaker(hands: Hands, step: Step) -> Remedy:
     """It stays dead, as when systemd has reached the unit's start limit."""
-    return _end_cluster(hands, step, "KILL", *PACEMAKER)
+    return _end_pacemaker(hands, step, "KILL", *PACEMAKER)
 
 
 def stop_pacemaker(hands: Hands, step: Step) -> Remedy:
-    return _end_cluster(hands, step, "TERM", "pacemakerd")
+    return _end_pacemaker(hands, step, "TERM", "pacemakerd")
 
 
 def kill_corosync(hands: Hands, step: Step) -> Remedy:
-    return _end_cluster(hands, step, "KILL", "corosync")
+    """pacemakerd stays, and starts its children again when the operator has started Corosync."""
+    _signal(hands, step, "KILL", "corosync")
+    return Remedy(lambda: _start_cluster(hands, step))
 
 
 def load_processors(hands: Hands, step: Step) -> Remedy:
