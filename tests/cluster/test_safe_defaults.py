@@ -2,18 +2,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A user who sets no option loses no confirmed commit, and the cluster acts on what it knows."""
 import contextlib
-import os
 import subprocess
 import time
 import unittest
-from unittest import mock
 
-from faults.released import install, released_stage
 from support.chores import MYSQL, ChoreTest
 from support.cluster import NODES, PROGRAM, WRITER_IP, LabError
 from support.repeats import repeats_only
 from support.restores import in_the_long_run
-from support.stage import STAGE
 
 STEADY = ("--param", "flap_count=0")
 # Prints the number of each order that is confirmed. An INSERT that takes a second is cancelled.
@@ -48,10 +44,6 @@ class SafeDefaults(ChoreTest):
 
     def wait_until_why_says(self, node, words):
         self.wait_for(f"'why' to say '{words}'", lambda: words in self.control(node, "why"), 90)
-
-    def wait_until_durability_is(self, words):
-        self.wait_for(f"the durability '{words}'", lambda: any(
-            line.split(None, 1) == ["Durability:", words] for line in self.control("M1", "status").splitlines()), 90)
 
     def assert_promotion_is_refused(self, node, reason):
         self.wait_for("the refusal", lambda: reason in self.control(node, "promote", node), 120)
@@ -183,52 +175,6 @@ class TwoHosts(SafeDefaults):
         self.wait(f"node={writer}:fenced")
         self.run_on(other, "pcs", "node", "unstandby", other)
         self.assert_promotion_is_refused(other, "--accept-loss")
-
-
-@in_the_long_run
-class AnUpgradeOfThreeHosts(SafeDefaults):
-    lab_arguments = ("--durability", "available", *STEADY)
-
-    def setUp(self):
-        with mock.patch.dict(os.environ, MMM_STAGE=released_stage()):
-            super().setUp()
-
-    def commits_wait_for_ever(self):
-        variable = "SHOW GLOBAL VARIABLES WHERE variable_name RLIKE 'semi_sync_(master|source)_timeout'"
-        return int(self.sql(self.writer(), variable).split()[1]) > 1000
-
-    def test_makes_a_resource_without_the_parameter_lossless_and_stops_no_write(self):
-        self.run_on("M1", "crm_resource", "--resource", "mysql", "--delete-parameter", "durability")
-        self.wait("settled")
-        writer, other = self.masters()
-        with self.writes(patience_ms=5000) as run:
-            began = time.time()
-            install(self, writer, STAGE)
-            self.wait_until_why_says(writer, "mmm-ha is older on")
-            self.assertFalse(self.commits_wait_for_ever())
-            for node in self.nodes:
-                install(self, node, STAGE)
-            self.wait_until_durability_is("lossless")
-            self.assertTrue(self.commits_wait_for_ever())
-            self.wait_for_writes(run, time.time())
-            self.say(f"the longest time without a write: {run.interruption(began):.0f} ms")
-            self.assertEqual(self.writer(), writer)
-
-            self.lab("mysqld", other, "kill")
-            self.wait_for_writes(run, time.time())
-            self.wait_until_whole()
-            self.wait_until_durability_is("lossless")
-            self.wait_for("a promise of no loss",
-                          lambda: "could be lost: nothing" in self.control(other, "plan", "lose", writer), 60)
-            self.lab("power", writer, "off")
-            self.wait(f"writer={other}")
-            self.wait_for_writes(run, time.time())
-        self.assert_nothing_lost(run, [node for node in self.nodes if node != writer])
-
-
-class AnUpgradeOfTwoHostsOfMysql(AnUpgradeOfThreeHosts):
-    nodes = ("M1", "M2")
-    lab_arguments = (*AnUpgradeOfThreeHosts.lab_arguments, "--nodes", "M1,M2", *MYSQL)
 
 
 if __name__ == "__main__":

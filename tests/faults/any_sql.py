@@ -130,7 +130,7 @@ def play(scene, faults):
         fault(scene)
 
 
-@scenario(moves=ANY, servers=BOTH, longest=60)
+@scenario(moves=ANY, servers=BOTH, longest=60, quarantines=True)
 def any_sql_through_moves_and_crashes(scene):
     """The seed makes a schema and six clients' statements, and chooses among switchovers, kills and power cuts. In
     the end all hosts have the same definitions, rows and prepared transactions."""

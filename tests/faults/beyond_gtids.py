@@ -49,7 +49,7 @@ def kill_writer_before_its_commit(scene, statement, comes_back=True):
 PREPARE = "XA START 'x'; INSERT INTO app.paid VALUES (1); XA END 'x'; XA PREPARE 'x'"
 
 
-@scenario(moves=1, servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=60, restarts=1)
 def a_switchover_meets_a_prepared_xa_transaction(scene):
     """It has locked two rows, and changed one. The former writer goes on as it is, until the new writer changes the
     other row. Then only a restart lets it replicate."""
@@ -115,7 +115,7 @@ def is_found_to_differ(scene, node, words):
     scene.run_on(scene.other, "mmm_clone", node, within=300)
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=60, restarts=1)
 def the_writer_dies_between_a_truncate_and_its_log(scene):
     """sql_log_bin=0 stands in for the moment. The former writer serves no readers from its empty table."""
     make(scene, "kept", "CREATE TABLE app.kept (id INT PRIMARY KEY) SELECT 1 AS id")
@@ -135,7 +135,7 @@ def the_writer_dies_in_a_commit_that_has_read_aria(scene):
     scene.sql(scene.other, "DROP TABLE app.paid, app.rates")
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=60, restarts=1)
 def the_writer_dies_right_after_logged_ddl(scene):
     """Nothing is in doubt."""
     scene.writes_for(2)  # files count whole seconds, and the client's table may be new

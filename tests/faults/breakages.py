@@ -32,6 +32,7 @@ def at_full_strength(scene, within=180):
 def rebuilt(scene, node, cause):
     """What happens in the block makes the cluster rebuild the node once, for that cause."""
     before = len(rebuilds_of(scene, node))
+    scene.ordered_stops.append(node)
 
     def new_ones():
         with contextlib.suppress(LabError):  # the host may be off
@@ -52,7 +53,8 @@ def stopped(scene, node):
 
 def after_a_kill(scene, node, command):
     """The command is through before Pacemaker starts the server again. The cluster may be first with the kill."""
-    scene.shell(node, f"server=$(pidof mysqld mariadbd); kill -STOP $server; {command}; kill -KILL $server; true")
+    with scene.around_fault(node, "kill"):
+        scene.shell(node, f"server=$(pidof mysqld mariadbd); kill -STOP $server; {command}; kill -KILL $server; true")
 
 
 def empty(scene, node):

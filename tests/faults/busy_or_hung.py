@@ -33,7 +33,7 @@ def hanging_commits(scene):
                         server_of(scene, scene.writer_), "ib_log_writer")
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=30, restarts=1)
 def the_writer_reads_and_ends_no_commit(scene):
     """The writer answers pings and reads, but its commits hang: status is CRITICAL, and the writer is replaced."""
     with repeating(scene, f"{READ}, SLEEP(0.1)"), hanging_commits(scene):
@@ -50,7 +50,7 @@ def session_that_runs(scene, statement):
     return scene.wait_for(statement, lambda: scene.sql(scene.writer_, query))
 
 
-@scenario(moves=1, servers=BOTH, longest=45)
+@scenario(moves=1, servers=BOTH, longest=45, restarts=1)
 def the_writer_hangs_beside_an_old_statement(scene):
     """That statement could be the cause, and is ended first. As that does not help, the writer is replaced.
     A new transaction takes the freed connection and reaches the redo log, so the count begins again."""

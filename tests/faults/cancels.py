@@ -144,7 +144,7 @@ def cancels_on_a_healthy_cluster(scene):
     scene.why_is_silent_on("only one copy", 10)
 
 
-@scenario(moves=1, longest=40, lab=BY_SWITCH)
+@scenario(moves=1, longest=40, lab=BY_SWITCH, quarantines=True)
 def a_former_writer_returns_with_a_killed_commit(scene):
     """A DBA on the cut-off writer kills the waiting commits, over the socket. When the host is back, no history says
     any more that the failover has lost nothing."""

@@ -95,7 +95,6 @@ def backups_lock_the_slave_at_failovers(scene):
             ends = scene.is_mariadb and ("READ LOCK" in statements or "STAGE" in statements)
             assert bool(holders(scene, "slave1")) != ends, f"{statements}: the session {'is left' if ends else 'was ended'}"
         switch_on(scene, writer)
-        scene.rebuild_kept_apart()
         scene.wait_for("all hosts to be ONLINE", lambda: not scene.troubled_hosts(), 120)
         scene.wait("settled")
 
@@ -172,7 +171,6 @@ def the_writer_is_lost_at_each_stage_of_a_cut(scene):
         scene.note(told)
         assert took < patient(SECONDS_TO_OPEN + lacked / FETCHED_A_SECOND), told
         switch_on(scene, writer)
-        scene.rebuild_kept_apart()
         scene.wait_for("all hosts to be ONLINE", lambda: not scene.troubled_hosts(), 120)
         scene.wait("settled")
 

@@ -44,9 +44,8 @@ class Verdict:
 def state_of(cluster):
     state = State()
     member = cluster.member()
-    for section in SECTIONS:
-        text = cluster.run_on(member, "cibadmin", "--query", "--scope", section)
-        state.configuration[section] = elements(ElementTree.fromstring(text))
+    configuration = ElementTree.fromstring(cluster.run_on(member, "cibadmin", "--query", "--scope", "configuration"))
+    state.configuration = {section: elements(configuration.find(section)) for section in SECTIONS}
     state.attributes = transient_attributes(cluster, member)
     for node in cluster.nodes:
         with contextlib.suppress(LabError):

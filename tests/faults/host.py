@@ -4,6 +4,7 @@
 import contextlib
 import os
 
+from faults import known_faults
 from faults.forecasts import forecasts
 from faults.process import SERVERS
 from faults.scenario import BOTH, BY_SWITCH, LOSSLESS, MYSQL, ONLY_COPY, enter_again, scenario
@@ -93,7 +94,7 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG)
+@scenario(moves=1, servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
 def cold_start_without_the_last_writer(scene):
     """All lose their power, with sync_relay_log=1; the last writer stays away: the others know together that nothing is missing, and serve."""
     for node in scene.nodes:
@@ -104,7 +105,7 @@ def cold_start_without_the_last_writer(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=0, servers=BOTH, longest=120)
+@scenario(moves=0, servers=BOTH, longest=120, known_fault=known_faults.COLD_START)
 def cold_start_without_the_other_master(scene):
     """All lose their power; the other master stays away: the last writer opens again, acknowledged by the slave."""
     for node in scene.nodes:
@@ -115,7 +116,7 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG)
+@scenario(moves=range(0, 2), servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
     forecasts(scene, "stops", scene.writer_, "slave1", quorum=False)
@@ -128,7 +129,7 @@ def power_off_writer_and_slave(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 2), longest=120)
+@scenario(moves=range(0, 2), longest=120, known_fault=known_faults.COLD_START)
 def power_off_both_replicas(scene):
     """The writer alone is left, without quorum and without anybody who acknowledges: it closes."""
     forecasts(scene, "stops", scene.other, "slave1", quorum=False)
@@ -149,7 +150,6 @@ def one_host_after_the_other(scene):
         scene.wait(f"writer={successor}")
         scene.writes_go_on()
         switch_on(scene, lost)
-        scene.rebuild_kept_apart()
         scene.wait("settled", 120)
 
 

@@ -191,3 +191,8 @@ def check_declared(scenario, restarts, found_apart, were_set_online):
 def is_excused(broken, scenario):
     """A known fault excuses no lost write, no second writer and no difference between the rows."""
     return bool(scenario.known_fault) and not any(line.split()[0] in ("I1", "I2", "I3", "I6") for line in broken)
+
+
+def leave_the_cluster_whole(broken):
+    """These are about what has happened on the way, so the lab is fit for another scenario."""
+    return all(line.split()[0] in ("I7", "I9", "I12", "I13", "I14") for line in broken)

@@ -22,7 +22,7 @@ ENDED_BY_POWER_OFF = {"ring", "firewall", "replication", "pause", "freeze", "sta
 LASTING = ENDED_BY_POWER_OFF.union(*ENDED_BY.values())
 # Each of these may end the server of its host once.
 ENDS_SERVER = {"kill", "signal", "stop", "freeze", "off", "pause", "stall", "fail", "own",
-               "cut", "cut-from", "island", "ring"}
+               "cut", "cut-from", "far-end", "island", "ring"}
 # The host goes on running, and can disturb the others after it was fenced.
 PARTITIONS = {"cut", "cut-from", "island", "ring"}
 PARTITION_SECONDS = 20  # enough for the failover, the stop of the fenced server and a few of Corosync's rounds

@@ -5,6 +5,7 @@ import contextlib
 
 from support.lab_cluster import WRITER_IP, LabError
 
+from faults import known_faults
 from faults.scenario import BOTH, scenario
 
 RING = "udp dport 5405"
@@ -78,7 +79,7 @@ def cut_the_writers_ring(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 3), longest=40, timeouts=True)
+@scenario(moves=range(0, 3), longest=40, timeouts=True, known_fault=known_faults.CUT_BETWEEN_HOSTS)
 def two_hosts_do_not_reach_each_other(scene):
     """Writer and other master are cut from each other, the slave reaches both: one of them goes on."""
     scene.net(scene.writer_, "cut-from", scene.other)

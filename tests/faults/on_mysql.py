@@ -35,6 +35,7 @@ ON_MYSQL = (
     "open-transactions-at-a-move",
     "power-off-all",
     "replication-logs-in-with-a-certificate",
+    "replication-is-compressed",
     "sql-is-ansi",
     "switchovers-cost-no-request",
     "tables-of-every-kind-at-a-move",

@@ -44,7 +44,7 @@ def the_new_writer_dies_right_after_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=40, fails_promotions=True)
+@scenario(moves=range(0, 3), servers=BOTH, longest=40, fails_promotions=True, restarts=1)
 def the_candidate_dies_during_a_failover(scene):
     """Both masters' servers are killed, the second one some tenths of a second later, as the seed says."""
     scene.kill(scene.writer_)
@@ -72,7 +72,7 @@ def the_candidate_fails_before_it_reports_the_failover(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=40)
+@scenario(moves=range(0, 3), servers=BOTH, longest=40, restarts=1)
 def the_writer_dies_during_a_planned_move(scene):
     """The writer's server is killed while the move is under way, some tenths of a second in, as the seed says."""
     pause = scene.random.uniform(0, 0.4)

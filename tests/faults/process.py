@@ -3,6 +3,7 @@
 """Servers and daemons are killed, stopped and frozen."""
 import re
 
+from faults import known_faults
 from faults.scenario import BOTH, BY_SWITCH, scenario
 from faults.scene import LabError
 
@@ -121,7 +122,8 @@ def kill_the_watching_daemon(scene):
 @scenario(moves=1, longest=15)
 def kill_the_watching_daemon_then_the_server(scene):
     """Without mmm_mond the monitor notices that the server has gone."""
-    scene.shell(scene.writer_, f"pkill -KILL -x mmm_mond; pkill -KILL -x '{'|'.join(SERVERS)}'")
+    with scene.around_fault(scene.writer_, "kill"):
+        scene.shell(scene.writer_, f"pkill -KILL -x mmm_mond; pkill -KILL -x '{'|'.join(SERVERS)}'")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
     scene.wait_back(scene.writer_)
@@ -141,13 +143,13 @@ def move_through(scene, action, victim):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=40, fails_promotions=True)
+@scenario(moves=range(0, 4), servers=BOTH, longest=40, fails_promotions=True, restarts=1)
 def kill_the_agent_while_it_promotes(scene):
     """The agent is killed before a step of a promotion, chosen by the seed: the cluster ends whole."""
     move_through(scene, "promote", scene.other)
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=40)
+@scenario(moves=range(0, 4), servers=BOTH, longest=40, restarts=1)
 def kill_the_agent_while_it_demotes(scene):
     """The agent is killed before a step of a demotion, chosen by the seed: the cluster ends whole."""
     move_through(scene, "demote", scene.writer_)
@@ -191,7 +193,7 @@ def kill_the_attribute_daemon(scene):
     kill_daemon(scene, "pacemaker-attrd")
 
 
-@scenario(moves=range(0, 3), longest=30)
+@scenario(moves=range(0, 3), longest=30, known_fault=known_faults.DECLINED_FENCING)
 def kill_the_configuration_daemon(scene):
     """SIGKILL to pacemaker-based, which has the CIB; where Pacemaker does not start its daemons again, the host is restarted."""
     host = scene.writer_

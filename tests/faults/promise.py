@@ -169,7 +169,7 @@ def a_delayed_slave(scene):
     acknowledges_again(scene)
 
 
-@scenario(moves=1, servers=BOTH, longest=30, lab=AVAILABLE)
+@scenario(moves=1, servers=BOTH, longest=30, lab=AVAILABLE, quarantines=True)
 def a_delayed_slave_has_the_last_writes(scene):
     """With durability=available only a delayed slave has the last second: the other master takes over, the history names the
     delay, and the slave keeps the writes."""

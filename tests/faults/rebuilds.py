@@ -67,7 +67,7 @@ def replicas_that_agree_are_not_rebuilt(scene):
     scene.finds_no_more("old_data_kept")
 
 
-@scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=10)
+@scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=10, restarts=2)
 def two_broken_replicas_are_rebuilt_in_turn(scene):
     """Two of three SQL threads stop at a row that somebody has added: one copy at a time, and the old data stays."""
     a_day_passes(scene)

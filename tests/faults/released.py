@@ -8,7 +8,7 @@ import subprocess
 from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 from mmmlab.dialect import servers_directory
-from support.stage import CLEAN_ENV, REPOSITORY, STAGE
+from support.stage import REPOSITORY, STAGE
 
 RELEASE = "beeb671"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
@@ -24,8 +24,7 @@ def released_stage():
     with open(f"{checkout}.lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         subprocess.run(["sh", "-c", 'test -e build/stage/usr/sbin/mmm_control || { git -C "$1" archive "$2" | tar -x && tests/build; }',
-                        "sh", REPOSITORY, RELEASE], cwd=checkout, check=True, capture_output=True,
-                       env={**os.environ, "PATH": CLEAN_ENV["PATH"]})  # by Debian's compiler, as it was released
+                        "sh", REPOSITORY, RELEASE], cwd=checkout, check=True, capture_output=True)
     return os.path.join(checkout, "build", "stage")
 
 

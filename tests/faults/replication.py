@@ -213,7 +213,7 @@ def a_replica_is_pointed_at_another_source(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=30)
+@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=30, quarantines=True)
 def available_a_writer_that_went_on_alone_is_lost(scene):
     """durability=available: no replica hears of the writer, it goes on alone and its host is lost: what is missing is
     reported when it is back, with its number."""

@@ -93,7 +93,7 @@ class Lane:
         run.is_excused = invariants.is_excused(run.broken, scenario)
         if run.broken or run.failed_promotions:
             self._keep(run, folder)
-        if run.broken or scenario.spoils:
+        if scenario.spoils or not invariants.leave_the_cluster_whole(run.broken):
             shared_lab.spoil()
         shutil.rmtree(folder)
         return run
@@ -114,6 +114,7 @@ class Lane:
                 with run.phase("recovery"):
                     self._converge(scene)
         finally:
+            scenario = dataclasses.replace(scenario, **scene.declared)
             run.broken += truth.stop()
             promise.settle()
             scene.stop()
@@ -132,9 +133,10 @@ class Lane:
         for node in scene.nodes:
             if node not in scene.kept_apart:
                 scene.wait_back(node, CONVERGE_SECONDS)
+        cloned = list(scene.kept_apart)
         scene.rebuild_kept_apart()
-        for node in scene.nodes:
-            scene.wait_for(f"{node} ONLINE", lambda node=node: scene.lasting_verdict_on(node) == "ONLINE", CONVERGE_SECONDS)
+        for node in cloned:
+            scene.wait(f"state={node}:ONLINE", CONVERGE_SECONDS)
         # True of a busy machine, and it would stand for a day. The agent may not have reported it yet.
         if any(scene.shell(node, "corosync-cmapctl -m stats stats.schedmiss || true") for node in scene.nodes):
             scene.note("a host has stood still")
@@ -158,7 +160,7 @@ def judge_watch(scene, scenario, run, server_ends):
     if not hasattr(scene, "watch"):
         return
     spans = scene.watch.spans()
-    restarts = invariants.unexplained_restarts(watched.restarts(spans), server_ends + collections.Counter(scene.clones))
+    restarts = invariants.unexplained_restarts(watched.restarts(spans), server_ends + collections.Counter(scene.ordered_stops))
     run.restarts = sum(restarts.values())
     run.broken += invariants.check_declared(scenario, restarts, scene.found_apart, scene.were_set_online)
     heard = spans if scenario.has_power_switch else watched.without_silent_holders(spans)

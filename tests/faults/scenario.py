@@ -12,8 +12,8 @@ NEXT_MYSQL = "mysql-8.4"
 # The cluster of README's "Getting started". A scenario's own arguments replace these.
 AS_IN_README = {"--timing": "product", "--fencing": "lease", "--housekeeping": "4"}
 LOSSLESS = ("--durability", "lossless")
-AVAILABLE = ("--durability", "available")
 POWER_SWITCH = ("--fencing", "power")
+AVAILABLE = ("--durability", "available", *POWER_SWITCH)  # a writer that commits alone cannot be fenced by its lease
 BY_SWITCH = (*LOSSLESS, *POWER_SWITCH)
 # For scenarios that change Corosync's token, from which the length of a lease follows.
 OWN_TOKEN = (*BY_SWITCH, "--timing", "quick")
@@ -43,7 +43,7 @@ class Scenario:
     servers: tuple = (MARIADB,)
     lab: tuple = LOSSLESS       # arguments of `lab up`, beside AS_IN_README
     longest: float = 2.0        # seconds without writes that are right at most, on a quick machine
-    restarts: int = 0           # of servers, beside one for each fault that may end a server
+    restarts: int = 0           # of servers, beside one for each fault or command that may end a server
     quarantines: bool = False   # a host may be quarantined, and is then cloned
     flaps: bool = False         # a host fails so often that an operator has to set it online
     stops_writes: str = ""      # why writes rightly wait for the repair, although only a minority has a fault

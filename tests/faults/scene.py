@@ -16,6 +16,7 @@ from support.lab_queries import LabQueries
 
 from faults import evidence
 from faults.new_words import as_taken_by
+from faults.stop_commands import stopped_by
 from faults.watched import Watch
 
 FOLDER = os.path.dirname(os.path.realpath(__file__))
@@ -41,8 +42,9 @@ class Scene(LabCluster):
         self.kept_apart = []  # the hosts that are cloned in the end
         self.found_apart = []  # (host, code of its reason) of those that the scenario has not put there itself
         self.were_set_online = []
-        self.clones = []
+        self.ordered_stops = []
         self.broken = []
+        self.declared = {}  # fields of the Scenario that depend on what the seed has chosen
         self.repairs_at_once = False
         self.notes = []
         self.works = []
@@ -123,7 +125,15 @@ class Scene(LabCluster):
         with self.around_fault(*arguments[1:3]) if is_fault else contextlib.nullcontext():
             if arguments[0] in ("power", "net", "disk"):
                 self._hit.add(arguments[1])
-            return super().lab(*arguments, within=within)
+            printed = super().lab(*arguments, within=within)
+        if arguments[2:3] == ("cut-from",):
+            with self.around_fault(arguments[3], "far-end"):  # the cluster may fence either of the two
+                pass
+        return printed
+
+    def run_on(self, node, *argv, within=120):
+        self.ordered_stops += stopped_by(argv, node, self.nodes)
+        return super().run_on(node, *argv, within=within)
 
     def boot_of(self, node):
         return LabQueries(self.lab_name).init_pid(node)
@@ -382,7 +392,6 @@ class Scene(LabCluster):
             node, writer = self.kept_apart.pop(), self.writer()
             if (node, "quarantine") in self.found_apart:
                 self.broken += evidence.check_quarantine(self, node, writer)
-            self.clones.append(node)
             self.run_on(writer, "mmm_clone", node, within=300)
 
     def environment(self):

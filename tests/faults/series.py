@@ -8,7 +8,6 @@ WITH_SEMI_SYNC = ("mariadb-10.5", "mariadb-10.11", "mariadb-11.8", "mysql-5.7", 
 
 def come_back(scene, node):
     scene.wait_back(node)
-    scene.rebuild_kept_apart()
     scene.wait_until_whole()
 
 

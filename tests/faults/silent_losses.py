@@ -70,7 +70,7 @@ def take_snapshot(scene, node):
     scene.writes_for(2)
 
 
-@scenario(moves=1, servers=BOTH, longest=40, timeouts=True, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=40, timeouts=True, spoils=True, quarantines=True)
 def the_writer_is_reverted_to_a_snapshot(scene):
     """The writer's host boots from an earlier snapshot of its disk. MariaDB fetches its own transactions again; MySQL
     cannot, and gets no readers before its clone."""

@@ -72,7 +72,6 @@ def replicas_outlast_a_slow_fencing(scene):
     assert move["kind"] == "failover" and move["interruption_ms"] > 10000, move
     with never_logs(scene, [scene.writer_], "somebody has started replication", "Failed reading log event"):
         switch_on(scene, scene.writer_)
-        scene.rebuild_kept_apart()
         follows_on(scene, scene.writer_)
 
 

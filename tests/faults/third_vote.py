@@ -3,11 +3,10 @@
 """Two hosts and a third vote: the cuts and power losses of three hosts, with a quorum device and with a node that only votes."""
 from faults import host, network
 from faults.forecasts import forecasts
-from faults.scenario import AVAILABLE, POWER_SWITCH, enter_again
+from faults.scenario import AVAILABLE, enter_again
 from mmmlab.topology import ARBITER
 
 KINDS = {"with-a-quorum-device": "device", "with-a-voter": "voter"}
-FENCING = {"device": POWER_SWITCH, "voter": ()}  # two nodes with a quorum device cannot fence by the lease
 
 
 def has_three_votes(scene):
@@ -103,4 +102,4 @@ RING_CUTS = {
 
 for prefix, vote in KINDS.items():
     for act, rules in (*SCENARIOS, RING_CUTS[vote]):
-        enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *AVAILABLE, *FENCING[vote]), **rules)
+        enter_again(act, prefix, __name__, lab=("--nodes", "M1,M2", "--third-vote", vote, *AVAILABLE), **rules)

@@ -124,7 +124,7 @@ def the_tried_statement_waits_for_a_replica(scene):
     scene.sql(scene.writer_, f"SET GLOBAL max_connections = {usual}")
 
 
-@scenario(moves=1, servers=BOTH, longest=150)
+@scenario(moves=1, servers=BOTH, longest=150, restarts=1)
 def the_writer_can_start_no_thread(scene):
     """The writer's server lets nobody in, not even the agent: status quotes it, and its advice brings a failover."""
     writer = scene.writer_
@@ -147,11 +147,11 @@ def a_firewall_closes_only_the_floating_addresses(scene):
     for node, address in ((scene.other, WRITER_IP), ("slave1", WRITER_IP), (scene.other, reader)):
         wait_for_tries(scene, node, address)
     reject = "ip daddr {} tcp dport 3306 tcp flags syn reject with tcp reset"
-    reject_in_node(scene, scene.writer_, ("input", reject.format(WRITER_IP)))
+    reject_in_node(scene, scene.writer_, ("input", reject.format(WRITER_IP)), fault="firewall")
     is_critical(scene, "writer_address", WRITER_IP)
     accept_in_node(scene, scene.writer_)
     scene.finds_no_more("writer_address")
-    reject_in_node(scene, "slave1", ("input", reject.format(reader)))
+    reject_in_node(scene, "slave1", ("input", reject.format(reader)), fault="firewall")
     scene.finds("address_down", reader)
     accept_in_node(scene, "slave1")
 

@@ -96,7 +96,6 @@ def power_off_the_writer(scene):
     scene.wait(f"writer={scene.other}")
     goes_on_alone(scene, scene.other)
     switch_on(scene, scene.writer_)
-    scene.rebuild_kept_apart()
     await_two_copies(scene)
 
 
@@ -116,7 +115,6 @@ def cut_off_the_writer(scene):
         scene.net(scene.writer_, "heal")
         scene.wait_back(scene.writer_)
     assert records_of_being_alone() == before, "the writer has changed the configuration while it was cut off"
-    scene.rebuild_kept_apart()
     await_two_copies(scene)
 
 
@@ -162,7 +160,6 @@ def lose_the_new_writer_before_the_former_one_boots(scene):
     scene.writes_go_on(120)
     for node in scene.nodes:
         scene.wait_back(node)
-    scene.rebuild_kept_apart()
     await_two_copies(scene)
 
 
@@ -243,7 +240,6 @@ def faults_around_the_records(scene):
     scene.writes_go_on(180)
     for node in scene.nodes:
         scene.wait_back(node, 180)
-    scene.rebuild_kept_apart()
     await_two_copies(scene)
 
 

@@ -263,7 +263,7 @@ def available_syncs_are_switched_off_before_a_power_cut(scene):
 
 # The data's files
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=20)
+@scenario(moves=range(0, 2), servers=BOTH, longest=20, restarts=3)
 def data_moves_to_bigger_disks(scene):
     """In maintenance all servers are shut down cleanly, the writer first, and copies replace their files. All hosts
     answer with the same transactions, so there is a writer again, and nobody has to accept a loss."""

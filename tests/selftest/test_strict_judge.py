@@ -10,6 +10,7 @@ import pytest
 from faults import evidence, invariants, lasting_faults, watched
 from faults.lasting_faults import FaultsInPlace, LastingFaults
 from faults.scenario import POWER_SWITCH, Either, Scenario
+from faults.stop_commands import stopped_by
 from support.lab_cluster import LabError, verdict_of
 
 PLAIN = Scenario("plain", None, "made-up")
@@ -51,6 +52,19 @@ def test_restarts_are_counted_by_the_servers_processes():
 ])
 def test_a_fault_explains_one_restart_of_its_own_host(events, restarts, unexplained):
     assert invariants.unexplained_restarts(restarts, applied(*events).server_ends) == unexplained
+
+
+@pytest.mark.parametrize("command, hosts", [
+    ("mmm_clone B --from A", ["B"]),
+    ("mmm_clone --dry-run B", []),
+    ("pcs node standby B", ["B"]),
+    ("pcs node unstandby B", []),
+    ("mmm_control --strict restart --all", ["A", "B"]),
+    ("sh -c systemctl stop corosync", ["A"]),
+    ("mmm_control move_role writer B", []),
+])
+def test_a_command_declares_the_restarts_that_it_orders(command, hosts):
+    assert stopped_by(command.split(), "A", ("A", "B")) == hosts
 
 
 @pytest.mark.parametrize("declaration, facts", [

@@ -112,6 +112,8 @@ class LabCluster:
     nodes = NODES
 
     def lab(self, *arguments, within=180):
+        if arguments[0] == "logs" and len(arguments) == 2:
+            return LabQueries(self.lab_name).logs(arguments[1])
         return lab(*arguments, within=within, name=self.lab_name)
 
     def wait(self, condition, within=60):

@@ -4,7 +4,7 @@
 program for each of them takes a quarter of the machine on which the cluster is to be judged."""
 import subprocess
 
-from mmmlab import base, conditions, database, power
+from mmmlab import base, conditions, database, logs, power
 from mmmlab.lab import Lab
 from mmmlab.node import NODE_ENV, Node
 from support.waiting import patient
@@ -42,6 +42,10 @@ class LabQueries:
 
     def wait(self, condition, within):
         self._done(f"wait {condition}", lambda: conditions.wait(self._lab(), condition, within))
+
+    def logs(self, node):
+        lab = self._lab()
+        return self._done(f"logs {node}", lambda: "".join(logs.texts(lab, lab.topology.find(node).name)))
 
     def ask_power_switch(self, request, node):
         self._done(f"{request} {node}", lambda: power.ask(self._lab(), request, node))

@@ -7,7 +7,7 @@ import subprocess
 
 from support.lab_cluster import WRITER_IP
 
-from faults.scenario import AVAILABLE, POWER_SWITCH, scenario
+from faults.scenario import AVAILABLE, scenario
 
 CARD = "lan0"
 
@@ -59,7 +59,7 @@ def the_switch_of_the_clients_restarts(scene):
         scene.writes_go_on(30)
 
 
-@scenario(moves=range(0, 2), longest=40, lab=(*AVAILABLE, *POWER_SWITCH, "--nodes", "M1,M2"))
+@scenario(moves=range(0, 2), longest=40, lab=(*AVAILABLE, "--nodes", "M1,M2"))
 def two_masters_lose_each_other(scene):
     """Two hosts without a third vote are cut from each other, and the other one has more readers' addresses: the writer's
     host survives, as priority-fencing-delay says."""

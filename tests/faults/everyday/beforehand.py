@@ -62,7 +62,6 @@ def the_master_that_takes_logins_is_chosen(scene):
     scene.writes_go_on()
     only_on(scene, first, f"ALTER USER {ACCOUNT} ACCOUNT UNLOCK")
     scene.wait_back(writer)
-    scene.rebuild_kept_apart()
 
 
 @scenario(moves=0, servers=(MARIADB,), longest=5)

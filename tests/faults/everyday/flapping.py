@@ -4,16 +4,13 @@
 from faults.scenario import BOTH, scenario
 
 
-@scenario(moves=range(1, 9), servers=BOTH, longest=30)
+@scenario(moves=range(1, 9), servers=BOTH, longest=30, flaps=True)
 def a_query_that_kills_the_server(scene):
     """An application sends a query that kills whichever server it gets to, eight times: both masters flap, and there is a
-    writer again each time. A killed server of MySQL may need a rebuild (docs/mysql.md), which it gets each time."""
+    writer again each time."""
     for _ in range(8):
         writer = scene.writer()
         scene.kill(writer)
         scene.writes_go_on()
-        if not scene.is_mariadb:
-            scene.wait_back(writer)
-            scene.rebuild_kept_apart()
     for node in (scene.writer_, scene.other):
         scene.wait_back(node)

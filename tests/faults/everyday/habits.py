@@ -46,7 +46,6 @@ def switch_and_fail_over(scene, what):
         scene.wait(f"writer={scene.writer_}")
         scene.writes_go_on()
         scene.wait_back(scene.other)
-        scene.rebuild_kept_apart()
 
 
 def try_habit(scene, **settings):
@@ -79,21 +78,11 @@ def sql_is_oracles(scene):
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
-def careless_queries_are_limited(scene):
-    """What the client's --safe-updates sets is the default of all sessions."""
-    try_habit(scene, sql_select_limit=2, sql_safe_updates=1)
-
-
-@scenario(moves=2, servers=BOTH, longest=15)
-def statements_have_a_time_limit(scene):
-    """The server ends each statement after half a second."""
-    try_habit(scene, **({"max_statement_time": 0.5} if scene.is_mariadb else {"max_execution_time": 500}))
-
-
-@scenario(moves=2, servers=BOTH, longest=15)
-def waits_are_short(scene):
-    """The server ends a session that is idle for 2 s, and a wait for a lock after 1 s."""
-    try_habit(scene, wait_timeout=2, lock_wait_timeout=1)
+def statements_and_waits_are_limited(scene):
+    """All sessions get the client's --safe-updates. The server ends a statement after half a second, a wait for a lock
+    after 1 s, and an idle session after 2 s. Its messages are German, so no decision can depend on their words."""
+    limit = {"max_statement_time": 0.5, "lc_messages": "de_DE"} if scene.is_mariadb else {"max_execution_time": 500}
+    try_habit(scene, sql_select_limit=2, sql_safe_updates=1, wait_timeout=2, lock_wait_timeout=1, **limit)
 
 
 @scenario(moves=2, servers=BOTH, longest=15)
@@ -104,30 +93,12 @@ def transactions_are_serializable_and_chained(scene):
 
 @scenario(moves=2, servers=BOTH, longest=15)
 def replication_is_compressed(scene):
-    """slave_compressed_protocol, together with semi-synchronous replication."""
-    try_habit(scene, slave_compressed_protocol=1)
-
-
-@scenario(moves=2, servers=BOTH, longest=15)
-def the_binary_log_is_kept_small(scene):
-    """Minimal row images, in compressed events."""
+    """Minimal row images in compressed events, and slave_compressed_protocol beside semi-synchronous replication."""
     compressed = {"log_bin_compress": 1, "log_bin_compress_min_len": 10} if scene.is_mariadb else {"binlog_transaction_compression": 1}
-    try_habit(scene, binlog_row_image="MINIMAL", **compressed)
+    try_habit(scene, slave_compressed_protocol=1, binlog_row_image="MINIMAL", **compressed)
 
 
 @scenario(moves=2, servers=(MYSQL,), longest=15)
-def two_replicas_shall_acknowledge(scene):
-    """After a failover only one replica is left, so the agent lets one be enough."""
-    try_habit(scene, rpl_semi_sync_master_wait_for_slave_count=2)
-
-
-@scenario(moves=2, servers=(MYSQL,), longest=15)
-def relay_logs_are_kept(scene):
-    """relay_log_purge=0 is left from the days of MHA."""
-    try_habit(scene, relay_log_purge=0)
-
-
-@scenario(moves=2, servers=(MARIADB,), longest=15)
-def messages_are_german(scene):
-    """No decision depends on the words of an error."""
-    try_habit(scene, lc_messages="de_DE")
+def two_replicas_shall_acknowledge_and_keep_their_relay_logs(scene):
+    """After a failover only one replica is left, so the agent lets one be enough. relay_log_purge=0 is left from MHA."""
+    try_habit(scene, rpl_semi_sync_master_wait_for_slave_count=2, relay_log_purge=0)

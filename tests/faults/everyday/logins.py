@@ -23,11 +23,11 @@ def wrong_password(scene, node):
 
 
 def kept_out(scene, node):
-    scene.wait_for(f"{node} to tell that its agent is kept out", lambda: KEPT_OUT in (scene.attribute(node, "mmm-reason-mysql") or ""))
+    scene.wait_for(f"{node} to tell that its agent is kept out", lambda: scene.reason_code(node) == "kept_out")
 
 
 def let_in(scene, node):
-    scene.wait_for(f"{node} to let its agent in", lambda: KEPT_OUT not in (scene.attribute(node, "mmm-reason-mysql") or ""))
+    scene.wait_for(f"{node} to let its agent in", lambda: scene.reason_code(node) != "kept_out")
 
 
 def refused(scene, node):

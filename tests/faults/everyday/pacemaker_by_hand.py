@@ -34,7 +34,7 @@ def roles_moved_by_pcs(scene):
             pcs(scene, "resource", then)
 
 
-@scenario(moves=range(0, 3), longest=30)
+@scenario(moves=range(0, 3), longest=30, restarts=1)
 def resources_restarted_and_switched_off(scene):
     """The addresses restarted, switched off and on, and unmanaged, by pcs."""
     for words in ("restart reader-clone", "restart writer"):

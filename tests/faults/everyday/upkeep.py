@@ -53,7 +53,7 @@ def time_zones_on_each_host(scene):
         scene.move_to(scene.other)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=20)
+@scenario(moves=range(1, 3), servers=BOTH, longest=20, restarts=4)
 def shutdown_typed_by_hand(scene):
     """SHUTDOWN in a session, mysqladmin shutdown: the cluster starts the server again, and another writer is there meanwhile."""
     for node in ("slave1", scene.other, scene.writer_):
