@@ -49,7 +49,7 @@ def kill_writer_before_its_commit(scene, statement, comes_back=True):
 PREPARE = "XA START 'x'; INSERT INTO app.paid VALUES (1); XA END 'x'; XA PREPARE 'x'"
 
 
-@scenario(moves=1, servers=BOTH, longest=60, restarts=1)
+@scenario(moves=1, servers=BOTH, longest=4, restarts=1)
 def a_switchover_meets_a_prepared_xa_transaction(scene):
     """It has locked two rows, and changed one. The former writer goes on as it is, until the new writer changes the
     other row. Then only a restart lets it replicate."""
@@ -67,7 +67,7 @@ def a_switchover_meets_a_prepared_xa_transaction(scene):
     scene.sql(scene.other, "DROP TABLE app.paid")
 
 
-@scenario(moves=1, servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=4)
 def a_reader_locks_a_row_beside_a_prepared_xa_transaction(scene):
     """The former writer's replication waits for the reader, so its server is not restarted."""
     former = scene.writer_
@@ -86,7 +86,7 @@ def a_reader_locks_a_row_beside_a_prepared_xa_transaction(scene):
     scene.sql(scene.other, "XA COMMIT 'x'; DROP TABLE app.paid, app.prices")
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=3)
 def the_writer_dies_in_an_xa_commit(scene):
     """The replicas have committed. The former writer does so too, although its recovery leaves it prepared."""
     make(scene, "paid", "CREATE TABLE app.paid (id INT PRIMARY KEY)")
@@ -97,7 +97,7 @@ def the_writer_dies_in_an_xa_commit(scene):
     scene.sql(scene.other, "DROP TABLE app.paid")
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=3)
 def the_writer_dies_in_an_xa_prepare(scene):
     """The replicas have prepared. The former writer does so too, although its recovery has rolled back."""
     make(scene, "paid", "CREATE TABLE app.paid (id INT PRIMARY KEY)")
@@ -115,7 +115,7 @@ def is_found_to_differ(scene, node, words):
     scene.run_on(scene.other, "mmm_clone", node, within=300)
 
 
-@scenario(moves=1, longest=60, restarts=1)
+@scenario(moves=1, longest=4, restarts=1)
 def the_writer_dies_between_a_truncate_and_its_log(scene):
     """sql_log_bin=0 stands in for the moment. The former writer serves no readers from its empty table."""
     make(scene, "kept", "CREATE TABLE app.kept (id INT PRIMARY KEY) SELECT 1 AS id")
@@ -125,7 +125,7 @@ def the_writer_dies_between_a_truncate_and_its_log(scene):
     scene.sql(scene.other, "DROP TABLE app.kept")
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=3)
 def the_writer_dies_in_a_commit_that_has_read_aria(scene):
     """MariaDB logs it without an XID, so its recovery rolls InnoDB back and keeps the GTID."""
     make(scene, "rates", "CREATE TABLE app.rates ENGINE=Aria SELECT 1 AS id")
@@ -135,7 +135,7 @@ def the_writer_dies_in_a_commit_that_has_read_aria(scene):
     scene.sql(scene.other, "DROP TABLE app.paid, app.rates")
 
 
-@scenario(moves=1, longest=60, restarts=1)
+@scenario(moves=1, longest=3, restarts=1)
 def the_writer_dies_right_after_logged_ddl(scene):
     """Nothing is in doubt."""
     scene.writes_for(2)  # files count whole seconds, and the client's table may be new
@@ -148,7 +148,7 @@ def the_writer_dies_right_after_logged_ddl(scene):
     scene.sql(scene.other, "DROP TABLE app.done")
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=9)
 def a_crash_takes_the_value_of_a_sequence(scene):
     """sql_log_bin=0 stands in for a value that was logged, and had not reached the disk. That host would give the same
     numbers again, and is no candidate."""
@@ -161,14 +161,14 @@ def a_crash_takes_the_value_of_a_sequence(scene):
     scene.sql(scene.other, "DROP SEQUENCE app.ids")
 
 
-@scenario(longest=60)
+@scenario(longest=3)
 def a_replica_is_killed_under_xa(scene):
     """It has logged statements that it has not noted as applied, and does not apply them twice."""
     with generated_load(scene, ["xa"]):
         play(scene, [kill_replica] * 4)
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=3)
 def a_replica_loses_the_rows_of_a_memory_table(scene):
     """restart refuses. After a kill the host serves no readers, until the writer's table is empty too."""
     make(scene, "carts", "CREATE TABLE app.carts (id INT PRIMARY KEY) ENGINE=MEMORY; INSERT INTO app.carts VALUES (1)")
@@ -187,7 +187,7 @@ def a_replica_loses_the_rows_of_a_memory_table(scene):
     scene.sql(scene.writer_, "DROP TABLE app.carts")
 
 
-@scenario(moves=2, longest=60)
+@scenario(moves=2, longest=3)
 def no_restart_loses_a_temporary_table(scene):
     """A session logs statements, as those from before a take-over do. The switchover that restart advises ends it."""
     with scene.session(scene.writer_, "SET binlog_format=MIXED; CREATE TEMPORARY TABLE app.t (id INT); DO SLEEP(300)"):
@@ -201,7 +201,7 @@ def no_restart_loses_a_temporary_table(scene):
     scene.move_to(scene.writer_)  # the other master has applied its DROP TEMPORARY TABLE, and has not logged that
 
 
-@scenario(servers=(MYSQL,), longest=60)
+@scenario(servers=(MYSQL,), longest=3)
 def workers_pause_at_a_unique_prefix(scene):
     """With WRITESET, which MySQL 8.4 always has, the workers insert a row before they have deleted the one in its way.
     One thread gets past that, and the workers come back."""
@@ -222,7 +222,7 @@ def workers_pause_at_a_unique_prefix(scene):
     scene.sql(scene.writer_, "DROP TABLE app.pages")
 
 
-@scenario(servers=(MYSQL,), longest=60)
+@scenario(servers=(MYSQL,), longest=3)
 def a_unique_key_is_shifted_in_a_table_without_a_primary_key(scene):
     """HASH_SCAN changes the rows in another order than the writer, and meets a duplicate. The other search does not."""
     if scene.server != MYSQL:

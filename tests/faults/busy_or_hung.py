@@ -111,7 +111,7 @@ def a_server_that_was_degraded_is_monitored_after_a_maintenance(scene):
     scene.wait_for("monitors", lambda: all(last_monitor(node) != before[node] for node in nodes), 45)
 
 
-@scenario(servers=BOTH, longest=120)
+@scenario(servers=BOTH, longest=3)
 def a_commit_of_few_rows_computes_for_long(scene):
     """It writes no log for longer than a hung server may: the server is left alone."""
     server = server_of(scene, scene.writer_)

@@ -9,7 +9,7 @@ import subprocess
 from faults.host import switch_on
 from faults.outsider import password
 from faults.promise import commits_wait, stays_closed
-from faults.scenario import BOTH, BY_SWITCH, MARIADB, ONLY_COPY, OWN_TOKEN, scenario
+from faults.scenario import BOTH, BY_SWITCH, FIRST_READY, MARIADB, ONLY_COPY, OWN_TOKEN, Either, scenario
 from faults.scene import FOLDER
 from support.lab_cluster import REPOSITORY, THIRD_VOTE_IP, WRITER_IP
 
@@ -42,13 +42,13 @@ def histories(scene, *options):
     return [scene.run_on(node, "mmm_control", "history", "--last", "1", *options) for node in scene.nodes]
 
 
-@scenario(moves=1, servers=BOTH, longest=30, cancel_ms=1000, lab=BY_SWITCH)
+@scenario(moves=1, servers=BOTH, longest=26, cancel_ms=1000, lab=BY_SWITCH)
 def the_writer_is_cut_off_under_a_cancelling_client(scene):
     """Only its clients reach the writer, and cancel after a second: they get no OK."""
     cut_until_fenced(scene)
 
 
-@scenario(moves=1, longest=30, lab=BY_SWITCH)
+@scenario(moves=1, longest=21, lab=BY_SWITCH)
 def the_writer_is_cut_off_under_a_jdbc_client(scene):
     """The same with Statement.cancel() of MariaDB's JDBC driver."""
     subprocess.run(["tests/runner/install-packages", "debian/tests/extra-packages:Java"], cwd=REPOSITORY, check=True)
@@ -82,8 +82,8 @@ def a_short_hold(scene):
         yield
 
 
-@scenario(longest=15, lab=(*OWN_TOKEN, "--param", "lease=21", "--my-cnf", "extra_port=3307"),
-          cancel_ms=1000, spoils=True)
+@scenario(longest=3, lab=(*OWN_TOKEN, "--param", "lease=21", "--my-cnf", "extra_port=3307"), cancel_ms=1000,
+          spoils=True)
 def a_short_break_only_holds_the_clients_back(scene):
     """The writer is cut off for less than Corosync's token: no failover, and the firewall is as it was."""
     with a_short_hold(scene):
@@ -92,7 +92,7 @@ def a_short_break_only_holds_the_clients_back(scene):
     assert "mmm_hold" not in scene.shell(scene.writer_, "nft list tables")
 
 
-@scenario(longest=40, lab=(*OWN_TOKEN, "--param", "lease=21"), spoils=True)
+@scenario(longest=25, lab=(*OWN_TOKEN, "--param", "lease=21"), spoils=True)
 def nft_hangs_when_a_hold_should_end(scene):
     """The guard has loaded the library before, and ends the hold. No log claims that nftables is missing."""
     library = "library=$(echo /usr/lib/*/libnftables.so.1)"
@@ -114,7 +114,8 @@ def nft_hangs_when_a_hold_should_end(scene):
     scene.why_is_silent_on("held back")
 
 
-@scenario(moves=range(0, 2), servers=(MARIADB, "mariadb-10.5"), longest=150, cancel_ms=1000, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=(MARIADB, "mariadb-10.5"), longest=36, cancel_ms=1000,
+          stops_writes=ONLY_COPY, lab=BY_SWITCH)
 def a_killed_commit_is_confirmed(scene):
     """No replica is connected to the writer, and clients cancel. The cluster warns until a replica is back. The second
     time the writer's host is lost instead: nobody is promoted before it returns."""
@@ -135,7 +136,7 @@ def a_killed_commit_is_confirmed(scene):
     scene.writes_go_on(120)
 
 
-@scenario(longest=10, cancel_ms=2)
+@scenario(longest=3, cancel_ms=2)
 def cancels_on_a_healthy_cluster(scene):
     """An impatient client cancels most of its writes while the replicas work: that is no trouble."""
     scene.writes_for(10)
@@ -144,7 +145,7 @@ def cancels_on_a_healthy_cluster(scene):
     scene.why_is_silent_on("only one copy", 10)
 
 
-@scenario(moves=1, longest=40, lab=BY_SWITCH, quarantines=True)
+@scenario(moves=1, longest=25, lab=BY_SWITCH, quarantines=True)
 def a_former_writer_returns_with_a_killed_commit(scene):
     """A DBA on the cut-off writer kills the waiting commits, over the socket. When the host is back, no history says
     any more that the failover has lost nothing."""
@@ -162,7 +163,7 @@ def a_former_writer_returns_with_a_killed_commit(scene):
         "came back with committed" in str(json.loads(told)["moves"]) for told in histories(scene, "--json")))
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=18)
 def a_rollback_stands_under_its_failover(scene):
     """The writer's host is lost with a commit that no replica has, and rolls it back when it returns."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")

@@ -31,13 +31,13 @@ def is_replaced_behind_a_firewall(scene, packets):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=3)
 def a_firewall_keeps_new_clients_from_the_writer(scene):
     """New connections to the writer are rejected, and standing ones go on: the writer is moved."""
     is_replaced_behind_a_firewall(scene, "tcp flags syn")
 
 
-@scenario(moves=1, longest=30)
+@scenario(moves=1, longest=3)
 def local_logins_go_on_behind_a_firewall(scene):
     """New connections to the writer are rejected, while a job on its own host keeps logging in: the writer is moved."""
     password = json.loads(scene.lab_file("passwords.json"))["app"]
@@ -53,7 +53,7 @@ def a_firewall_closes_the_writer(scene):
     is_replaced_behind_a_firewall(scene, "")
 
 
-@scenario(lab=AVAILABLE, longest=60, keeps_all=True, stops_writes=ONLY_COPY)
+@scenario(lab=AVAILABLE, longest=56, keeps_all=True, stops_writes=ONLY_COPY)
 def a_firewall_closes_a_writer_that_may_have_more(scene):
     """The same with durability=available: the writer stays, since a move could lose writes, and loses its readers."""
     close_port(scene, scene.writer_)
@@ -63,7 +63,7 @@ def a_firewall_closes_a_writer_that_may_have_more(scene):
     accept_in_node(scene, scene.writer_)
 
 
-@scenario(longest=150)
+@scenario(longest=34)
 def a_firewall_closes_all_servers(scene):
     """Every host's firewall loses its rule for the server's port: status names only that, and waiting commits."""
     for node in scene.nodes:
@@ -79,7 +79,7 @@ def a_firewall_closes_all_servers(scene):
     scene.why_is_silent_on("never could")  # a host that has just started tries such an address once a minute
 
 
-@scenario(longest=5)
+@scenario(longest=3)
 def only_the_hosts_cannot_connect_to_the_writer(scene):
     """A firewall rejects new connections of the other hosts, and clients get in: no move."""
     others = ", ".join(scene.address(node) for node in scene.nodes if node != scene.writer_)
@@ -91,7 +91,7 @@ def only_the_hosts_cannot_connect_to_the_writer(scene):
     accept_in_node(scene, scene.writer_)
 
 
-@scenario(servers=BOTH, longest=30)
+@scenario(servers=BOTH, longest=3)
 def a_pool_takes_all_connections(scene):
     """A pool takes most of the writer's connections, and then all: status names its owner, and nothing moves."""
     limit = int(scene.sql(scene.writer_, "SELECT @@max_connections"))
@@ -102,7 +102,7 @@ def a_pool_takes_all_connections(scene):
             scene.finds("connections_exhausted", "app@")
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=31)
 def the_applications_writes_wait_and_fail(scene):
     """A forgotten transaction holds a row, then a trigger refuses INSERTs: status says so, and nobody is killed."""
     writer = scene.writer_
@@ -119,7 +119,7 @@ def the_applications_writes_wait_and_fail(scene):
     scene.sql(writer, "DROP TRIGGER app.refuses; DROP TABLE app.stock")
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def a_page_is_damaged(scene):
     """InnoDB refuses a table of the other master: status names the file and the way out, until the table is gone."""
     scene.sql(scene.writer_, "CREATE TABLE app.orders (id INT PRIMARY KEY, pad CHAR(200)) "
@@ -137,7 +137,7 @@ def a_page_is_damaged(scene):
     scene.sql(scene.writer_, "DROP TABLE app.orders")
 
 
-@scenario(lab=(*LOSSLESS, "--my-cnf", "thread_handling=pool-of-threads", "--my-cnf", "thread_pool_size=1"), longest=40)
+@scenario(lab=(*LOSSLESS, "--my-cnf", "thread_handling=pool-of-threads", "--my-cnf", "thread_pool_size=1"), longest=39)
 def heavy_queries_fill_the_thread_pool(scene):
     """The writer's thread pool answers late because of heavy queries: the server is not killed."""
     scene.writes_for(15)  # the lab is new, and an address whose first tries fail is not tried again for long
@@ -150,7 +150,7 @@ def heavy_queries_fill_the_thread_pool(scene):
         raise LabError("the busy server was restarted")
 
 
-@scenario(lab=(*LOSSLESS, "--param", "max_backlog=5"), servers=BOTH, longest=10)
+@scenario(lab=(*LOSSLESS, "--param", "max_backlog=5"), servers=BOTH, longest=3)
 def a_slave_receives_slowly(scene):
     """A slave applies at once what a narrow link brings: it loses its readers until it has caught up."""
     slave = scene.address("slave1")
@@ -169,7 +169,7 @@ def a_slave_receives_slowly(scene):
     scene.shell(scene.writer_, "tc qdisc del dev eth0 root")
 
 
-@scenario(servers=BOTH, longest=5)
+@scenario(servers=BOTH, longest=3)
 def the_candidates_binary_log_is_gone(scene):
     """Somebody has moved the other master's current binary log away: status does not promise a failover."""
     base = scene.sql(scene.other, "SELECT @@log_bin_basename")

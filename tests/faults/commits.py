@@ -8,7 +8,7 @@ import time
 
 from faults.host import switch_on
 from faults.outsider import outsider, password
-from faults.scenario import AVAILABLE, BOTH, MYSQL, scenario
+from faults.scenario import AVAILABLE, BOTH, MYSQL, Either, scenario
 from support.lab_cluster import PROGRAM, LabError
 from support.waiting import patient
 
@@ -76,7 +76,7 @@ def lock(scene, node, statements):
     scene.wait_for("the end of the lock", is_released)
 
 
-@scenario(moves=range(6, 9), servers=BOTH, longest=20)
+@scenario(moves=Either(6, 8, "MySQL has six kinds of locks, and MariaDB eight"), servers=BOTH, longest=18, flaps=True)
 def backups_lock_the_slave_at_failovers(scene):
     """Each kind of lock that backup tools take holds up the slave's applier, and the writer's host is lost: commits are back 5 s
     after the opening. On MySQL the backup goes on; on MariaDB only a lock of the whole server costs its session."""
@@ -99,7 +99,7 @@ def backups_lock_the_slave_at_failovers(scene):
         scene.wait("settled")
 
 
-@scenario(moves=1, servers=BOTH, longest=20)
+@scenario(moves=1, servers=BOTH, longest=16)
 def the_slave_applies_a_long_statement_at_a_failover(scene):
     """The slave needs 40 s for a statement that both masters have done, and the writer's host is lost meanwhile: commits are
     back 5 s after the opening, and the slave applies the statement once."""
@@ -115,7 +115,7 @@ def the_slave_applies_a_long_statement_at_a_failover(scene):
     scene.wait_for("the slave to apply the statement", lambda: scene.sql("slave1", "SELECT v FROM app.held") == "1", 90)
 
 
-@scenario(moves=1, longest=30, spoils=True)
+@scenario(moves=1, longest=14, spoils=True)
 def a_named_channel_outlasts_an_interrupted_applier(scene):
     """Both the slave's own link and a named one wait for a client's lock at a failover. The agent kills the workers of both, and starts
     the named one again."""
@@ -140,7 +140,7 @@ def a_named_channel_outlasts_an_interrupted_applier(scene):
     scene.kept_apart.append("slave1")  # with the feed that no other host has
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=24)
 def only_the_locked_slave_has_the_last_writes(scene):
     """The last writes are in the slave's relay log alone, and a backup's lock keeps them there: the promotion ends the backup,
     and loses nothing."""
@@ -153,7 +153,7 @@ def only_the_locked_slave_has_the_last_writes(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=3, servers=BOTH, longest=40)
+@scenario(moves=3, servers=BOTH, longest=15)
 def the_writer_is_lost_at_each_stage_of_a_cut(scene):
     """The writer's packets do not reach the other master, and the writer's host is lost: before that master has noticed, while it
     tries to connect, and when it is REPLICATION_FAIL. Each failover takes longer only by the time to fetch from the slave."""
@@ -175,7 +175,7 @@ def the_writer_is_lost_at_each_stage_of_a_cut(scene):
         scene.wait("settled")
 
 
-@scenario(moves=1, longest=10)
+@scenario(moves=1, longest=3)
 def a_move_spares_a_replica_that_connects(scene):
     """A session of replication's account has logged in to the next writer, and has not asked for the binary log yet: the promotion
     ends a client's session, and not that one."""
@@ -211,7 +211,7 @@ def tells_that_commits_go_on(scene):
     scene.wait_for("the metric to be 0", lambda: metric(scene, scene.writer(), "mmm_cluster_commit_wait_seconds") == 0, SECONDS_TO_TELL)
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=47)
 def no_replica_hears_the_writer(scene):
     """The writer's packets reach no replica, and its server goes on counting both: show, why and the metrics say within 10 s that
     commits wait."""
@@ -222,7 +222,7 @@ def no_replica_hears_the_writer(scene):
     tells_that_commits_go_on(scene)
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=32)
 def a_backup_locks_the_writer(scene):
     """A global read lock on the writer: show, why and the metrics say within 10 s that commits wait, and for what."""
     with lock(scene, scene.writer_, "FLUSH TABLES WITH READ LOCK"):
@@ -230,7 +230,7 @@ def a_backup_locks_the_writer(scene):
     tells_that_commits_go_on(scene)
 
 
-@scenario(moves=1, longest=60)
+@scenario(moves=1, longest=48)
 def the_new_writer_waits_for_a_replica(scene):
     """The slave does not reach the new writer for 12 s: the history on both hosts counts that time as without writes."""
     scene.run_on("slave1", "nft", f"add table inet cut; add chain inet cut out {{ type filter hook output priority 0; }}; "
@@ -249,7 +249,7 @@ def the_new_writer_waits_for_a_replica(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=120)
+@scenario(moves=1, servers=BOTH, longest=69)
 def readers_stay_while_the_promotion_is_refused(scene):
     """Only the slave has the last writes, its server is down, and the writer's host is lost. The other master is refused, and
     keeps its server, its readers and the reason; it is promoted by itself when the slave is back."""
@@ -295,7 +295,7 @@ def crash_and_clone_the_replicas(scene):
     scene.why_is_silent_on("binary log")
 
 
-@scenario(servers=BOTH, lab=AVAILABLE, longest=60, spoils=True)
+@scenario(servers=BOTH, lab=AVAILABLE, longest=26, spoils=True)
 def the_writer_crashes_after_a_reset_of_its_log(scene):
     """After RESET MASTER the replicas are known to lack writes, and the writer's server is killed: the cluster waits for that
     server, which opens again with everything. The replicas are cloned."""
@@ -308,7 +308,7 @@ def highest_gtid_number(scene, node):
     return max(map(int, re.findall(r"[-:](\d+)(?:,|$)", gtids)), default=0)
 
 
-@scenario(servers=BOTH, lab=AVAILABLE, longest=60, spoils=True)
+@scenario(servers=BOTH, lab=AVAILABLE, longest=41, spoils=True)
 def the_writer_reuses_its_gtids_after_a_reset(scene):
     """After RESET MASTER the writer's new GTIDs pass those of the replicas, which then look up to date. The warning stays,
     and the cluster still waits for the writer's killed server. The clones end the warning."""
@@ -331,7 +331,7 @@ def slave_applies_waiting_commits(scene):
     return re.search(r":\d+-\d+$", beyond)
 
 
-@scenario(servers=(MYSQL,), longest=90)
+@scenario(servers=(MYSQL,), longest=49)
 def the_only_replica_has_a_group_of_waiting_commits(scene):
     """The slave has applied several commits without acknowledging them, and its server dies. MySQL counts these commits as
     neither executed nor waiting, except for one. The slave is not quarantined: nobody else can acknowledge them."""

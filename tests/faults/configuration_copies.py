@@ -5,7 +5,7 @@ import os
 import re
 
 from faults.host import switch_on
-from faults.scenario import BOTH, BY_SWITCH, ONLY_COPY, scenario
+from faults.scenario import BOTH, BY_SWITCH, FIRST_READY, ONLY_COPY, Either, scenario
 
 
 def version(scene, node, name):
@@ -26,7 +26,7 @@ def record_of(scene, node):
     return scene.run_on("slave1", "crm_attribute", "--node", node, "--name", "mmm-writer-mysql", "--query", "--quiet", "--default", "")
 
 
-@scenario(moves=1, servers=BOTH, longest=20)
+@scenario(moves=1, servers=BOTH, longest=13)
 def a_former_writer_brings_an_old_configuration(scene):
     """The former writer boots with its own configuration under a higher epoch, as after changes in a partition. The cluster's copy wins."""
     former = scene.writer_
@@ -41,7 +41,7 @@ def a_former_writer_brings_an_old_configuration(scene):
     assert all(version(scene, node, "epoch") < higher for node in scene.nodes)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=120, lab=BY_SWITCH, stops_writes=ONLY_COPY)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=48, lab=BY_SWITCH, stops_writes=ONLY_COPY)
 def an_old_configuration_is_pushed_as_the_writer_is_lost(scene):
     """A whole saved CIB is refused. Its section "configuration" is taken, when the writer can no longer correct it: nobody is promoted
     on the old records."""
@@ -58,7 +58,7 @@ def an_old_configuration_is_pushed_as_the_writer_is_lost(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=2, longest=20)
+@scenario(moves=2, longest=13)
 def administrators_edit_the_configuration_across_a_move(scene):
     """pcs and crmsh push their changes of a copy from before a move, and somebody raises admin_epoch: a failover works afterwards."""
     scene.shell("slave1", "pcs cluster cib /run/old.xml && cp /run/old.xml /run/new.xml && pcs -f /run/new.xml property set batch-limit=30")

@@ -62,7 +62,7 @@ def switchovers_cut_no_procedure(scene):
     assert calls["failed"] and (calls["failed but stored"], calls["hanging"]) == (0, 0), calls
 
 
-@scenario(moves=3, servers=BOTH, longest=20)
+@scenario(moves=3, servers=BOTH, longest=13)
 def maintenance_costs_no_request(scene):
     """set_offline and `pcs node standby` for the writer, then a restart of all servers."""
     with no_request_fails(scene):
@@ -78,7 +78,7 @@ def maintenance_costs_no_request(scene):
         scene.run_on("slave1", "mmm_control", "--strict", "restart", "--all", within=300)
 
 
-@scenario(moves=2, servers=(MYSQL,), longest=10, spoils=True)
+@scenario(moves=2, servers=(MYSQL,), longest=3, spoils=True)
 def switchovers_cost_no_request_with_tls_and_ipv6(scene):
     """The writer has an IPv6 address too, whose clients use TLS."""
     address = "fd00:6d6d:6d::70"
@@ -101,7 +101,7 @@ def a_switchover_without_nftables(scene):
     scene.logs(scene.writer_, "the package nftables is not installed")
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=16)
 def a_pool_grows_while_the_writer_is_cut_off(scene):
     """The other hosts never hear of its new connections. None of these hangs after the failover."""
     with crowd(scene, "growing_pool", 20) as pool:
@@ -114,10 +114,10 @@ def a_pool_grows_while_the_writer_is_cut_off(scene):
 
 
 enter_again(a_pool_grows_while_the_writer_is_cut_off, "with-a-quorum-device", __name__,
-            moves=1, lab=PAIR_WITH_DEVICE, longest=40)
+            moves=1, lab=PAIR_WITH_DEVICE, longest=15)
 
 
-@scenario(longest=5)
+@scenario(longest=3)
 def a_lost_slave_costs_the_writer_no_request(scene):
     """Corosync stands still as it does when the writer is cut off, but no connection is reset."""
     with crowd(scene, "requests", 3) as outcome:
@@ -127,7 +127,7 @@ def a_lost_slave_costs_the_writer_no_request(scene):
     assert outcome["requests"] and outcome["failed"] == 0, outcome
 
 
-@scenario(lab=PAIR_WITH_VOTER, servers=BOTH, longest=40, spoils=True)
+@scenario(lab=PAIR_WITH_VOTER, servers=BOTH, longest=18, spoils=True)
 def a_break_at_the_only_replica_costs_no_request(scene):
     """The writer hears no other database host for less than Corosync's token: its clients only wait."""
     def waits():

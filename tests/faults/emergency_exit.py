@@ -62,14 +62,14 @@ def free_commits_without_replicas(scene, finding):
             scene.wait_back(node)
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=35)
 def available_frees_commits_without_replicas(scene):
     """The servers of both replicas are down, and commits wait. The command that why advises frees them, after the
     writer's record has lost its promise."""
     free_commits_without_replicas(scene, "commits_wait")
 
 
-@scenario(servers=BOTH, longest=90)
+@scenario(servers=BOTH, longest=36)
 def available_frees_commits_that_fill_the_server(scene):
     """Commits that wait for a replica have taken all of the writer's connections, and further clients keep trying.
     The command that why advises frees the commits all the same."""

@@ -102,18 +102,18 @@ def check_quarantine(cluster, node, writer):
     """Compares a quarantined host with the writer, before a clone replaces its data. Without GTIDs only rows tell."""
     def rows(host):
         return set(cluster.sql(host, "SELECT run, seq FROM app.writes").splitlines())
-    transactions = None if cluster.server == "mysql-5.6" else errant(cluster, writer, [node]).get(node)
+    transactions = None if cluster.server == "mysql-5.6" else errant(cluster, writer, [node], True).get(node)
     own_rows = rows(node) - rows(writer)
     cluster.note(f"before its clone {node} alone had {len(own_rows)} of the client's rows, and the GTIDs {transactions}")
     return [] if transactions or own_rows else [f"I13 {node} is quarantined, and has nothing that {writer} lacks"]
 
 
-def errant(cluster, writer, nodes):
+def errant(cluster, writer, nodes, with_closed_domains=False):
     """Transactions that one of the nodes has and the writer has not, host -> text."""
     if cluster.is_mariadb:
         states = {node: gtid_state(cluster.sql(node, "SELECT @@global.gtid_binlog_state")) for node in (*nodes, writer)}
         return {node: f"{key[0]}-{key[1]}-{number}" for node, state in states.items() for key, number in state.items()
-                if number > states[writer].get(key, 0) and not is_closed_domain(*key)}
+                if number > states[writer].get(key, 0) and (with_closed_domains or not is_closed_domain(*key))}
     own = cluster.sql(writer, "SELECT REPLACE(@@global.gtid_executed, '\\n', '')")
     found = {node: cluster.sql(node, f"SELECT GTID_SUBTRACT(@@global.gtid_executed, '{own}')")
              for node in nodes if node != writer}

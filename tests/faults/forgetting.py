@@ -9,13 +9,13 @@ import re
 import shutil
 import time
 
-from faults import evidence
+from faults import evidence, known_faults
 from faults.configuration_copies import record_of
 from faults.everyday.backups import held, hold
 from faults.host import leave_the_last_writes_in_the_slaves_relay_log, lose_what_was_not_synced, switch_on
-from faults.scenario import BOTH, LOSSLESS, ONLY_COPY, scenario
+from faults.scenario import BOTH, FIRST_READY, LOSSLESS, ONLY_COPY, Either, scenario
 from faults.scene import LabError
-from faults.two_servers import await_two_copies, is_alone_on_record
+from faults.two_servers import VOTER_AND_SWITCH, await_two_copies, is_alone_on_record
 from mmmlab.topology import ARBITER
 from support.waiting import wait_until
 
@@ -79,7 +79,7 @@ def delete_our_attributes(scene):
                  "--xpath", "/cib/configuration//nvpair[starts-with(@name, 'mmm-')]")
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
 def failover_after_the_records_were_removed(scene):
     """All attributes of mmm-ha are deleted. Then the writer's host is lost while the only other server with the last
     commits is down. The other master is refused, also after another deletion, until these hosts are back."""
@@ -98,7 +98,7 @@ def failover_after_the_records_were_removed(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=TWO_AND_A_VOTER, longest=180, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=VOTER_AND_SWITCH, longest=133, stops_writes=ONLY_COPY)
 def failover_after_a_restored_configuration(scene):
     """The writer commits alone. All hosts are shut down and get a cib.xml from before, as by pcs config restore. The
     other master starts first, and is refused until the writer is back."""
@@ -130,7 +130,8 @@ def failover_after_a_restored_configuration(scene):
     await_two_copies(scene)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=150, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=69, stops_writes=ONLY_COPY,
+          known_fault=known_faults.COLD_START)
 def no_notes_after_a_power_cut(scene):
     """The writer and the only replica with the last commits lose their power, and that replica boots without its notes.
     The other master is refused until the writer is back."""
@@ -160,7 +161,7 @@ def acknowledges(scene, node):
     return scene.sql(node, "SHOW STATUS LIKE 'Rpl_semi_sync_slave_status'").split()[1] == "ON"
 
 
-@scenario(moves=1, servers=BOTH, longest=20, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=3, spoils=True)
 def full_system_disk_stops_acknowledgements(scene):
     """A replica cannot write its notes: it does not acknowledge, and status names the directory. With room it
     acknowledges again."""
@@ -178,7 +179,8 @@ def full_system_disk_stops_acknowledgements(scene):
     scene.wait_for(f"status not to name {NOTES}", lambda: not is_told(), 60)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=30, stops_writes=ONLY_COPY,
+          known_fault=known_faults.COLD_START)
 def full_system_disk_hides_a_power_cut(scene):
     """A former writer cannot write its notes, and it alone receives when both masters lose their power. It boots first:
     it has acknowledged nothing, or is refused until the writer is back."""
@@ -205,7 +207,7 @@ def full_system_disk_hides_a_power_cut(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=30, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=11, spoils=True)
 def configuration_management_drops_attributes(scene):
     """All attributes of mmm-ha are deleted in a healthy cluster. The term, set_offline, the result of a comparison and
     the mark of the backups come back by themselves, and then a failover needs nobody."""

@@ -36,7 +36,7 @@ def restart_pacemaker(scene):
     scene.logs(scene.writer_, "Result of probe operation for mysql", before=probes)
 
 
-@scenario(servers=BOTH, longest=5)
+@scenario(servers=BOTH, longest=3)
 def pacemaker_restarts_in_node_maintenance(scene):
     """As for an upgrade of its packages. Pacemaker promotes the other master before it has probed the writer."""
     with writer_in_maintenance(scene):

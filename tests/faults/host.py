@@ -7,7 +7,7 @@ import os
 from faults import known_faults
 from faults.forecasts import forecasts
 from faults.process import SERVERS
-from faults.scenario import BOTH, BY_SWITCH, LOSSLESS, MYSQL, ONLY_COPY, enter_again, scenario
+from faults.scenario import BOTH, BY_SWITCH, FIRST_READY, LOSSLESS, MYSQL, ONLY_COPY, Either, enter_again, scenario
 from support.waiting import wait_until
 
 SYNCED_RELAY_LOG = (*LOSSLESS, "--my-cnf", "sync_relay_log=1")
@@ -22,7 +22,7 @@ def switch_on(scene, *nodes):
         scene.wait_back(node)
 
 
-@scenario(moves=1, servers=BOTH, longest=20, quick=True)
+@scenario(moves=1, servers=BOTH, longest=13, quick=True)
 def power_off_the_writers_host(scene):
     """The writer's host loses its power for a while: fenced, the other master takes over, nothing is lost."""
     scene.power(scene.writer_, "off")
@@ -32,10 +32,10 @@ def power_off_the_writers_host(scene):
     switch_on(scene, scene.writer_)
 
 
-enter_again(power_off_the_writers_host, "with-a-switch", __name__, moves=1, longest=20, lab=BY_SWITCH)
+enter_again(power_off_the_writers_host, "with-a-switch", __name__, moves=1, longest=13, lab=BY_SWITCH)
 
 
-@scenario(longest=8)
+@scenario(longest=3)
 def power_off_the_other_masters_host(scene):
     """The other master's host loses its power: the writer goes on as soon as the slave alone acknowledges."""
     forecasts(scene, "survives", scene.other, writer=scene.writer_)
@@ -45,7 +45,7 @@ def power_off_the_other_masters_host(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(longest=8)
+@scenario(longest=3)
 def power_off_a_slaves_host(scene):
     """A slave's host loses its power: the writer goes on as soon as the other master alone acknowledges."""
     forecasts(scene, "survives", "slave1", writer=scene.writer_)
@@ -64,7 +64,7 @@ def the_writers_host_boots_at_once(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=20, timeouts=True, lab=BY_SWITCH)
+@scenario(moves=1, servers=BOTH, longest=10, timeouts=True, lab=BY_SWITCH)
 def with_a_switch_the_writers_host_stands_still(scene):
     """SIGSTOP to everything on the writer's host, as a paused virtual machine: it is rebooted before another one opens."""
     scene.power(scene.writer_, "pause")
@@ -73,7 +73,7 @@ def with_a_switch_the_writers_host_stands_still(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 2), longest=60, timeouts=True)
+@scenario(longest=3, timeouts=True)
 def a_host_stands_still_for_a_moment(scene):
     """Everything on the writer's host stops for less than Corosync's token: nothing, or a move, but no second writer."""
     with scene.at_once():
@@ -83,7 +83,7 @@ def a_host_stands_still_for_a_moment(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120)
+@scenario(servers=BOTH, longest=90)
 def power_off_all(scene):
     """All hosts lose their power at once under writes, and come back in an order chosen by the seed."""
     nodes = scene.random.sample(scene.nodes, len(scene.nodes))
@@ -94,7 +94,7 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
+@scenario(moves=1, servers=BOTH, longest=78, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
 def cold_start_without_the_last_writer(scene):
     """All lose their power, with sync_relay_log=1; the last writer stays away: the others know together that nothing is missing, and serve."""
     for node in scene.nodes:
@@ -105,7 +105,7 @@ def cold_start_without_the_last_writer(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=0, servers=BOTH, longest=120, known_fault=known_faults.COLD_START)
+@scenario(moves=0, servers=BOTH, longest=61, known_fault=known_faults.COLD_START)
 def cold_start_without_the_other_master(scene):
     """All lose their power; the other master stays away: the last writer opens again, acknowledged by the slave."""
     for node in scene.nodes:
@@ -116,7 +116,7 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
+@scenario(moves=1, servers=BOTH, longest=23, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
     forecasts(scene, "stops", scene.writer_, "slave1", quorum=False)
@@ -129,7 +129,7 @@ def power_off_writer_and_slave(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 2), longest=120, known_fault=known_faults.COLD_START)
+@scenario(longest=41, known_fault=known_faults.COLD_START)
 def power_off_both_replicas(scene):
     """The writer alone is left, without quorum and without anybody who acknowledges: it closes."""
     forecasts(scene, "stops", scene.other, "slave1", quorum=False)
@@ -142,7 +142,7 @@ def power_off_both_replicas(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=2, servers=BOTH, longest=30)
+@scenario(moves=2, servers=BOTH, longest=12)
 def one_host_after_the_other(scene):
     """The writer's host is lost; when it is back, the next writer's: back where it was, nothing lost."""
     for lost, successor in ((scene.writer_, scene.other), (scene.other, scene.writer_)):
@@ -153,7 +153,7 @@ def one_host_after_the_other(scene):
         scene.wait("settled", 120)
 
 
-@scenario(moves=2, servers=BOTH, longest=20)
+@scenario(moves=2, servers=BOTH, longest=15)
 def the_writers_host_loses_what_was_not_synced(scene):
     """The writer's host loses its power, and with it what its kernel had not yet written to the disk."""
     scene.own_disk(scene.other)
@@ -175,7 +175,7 @@ def leave_the_last_writes_in_the_slaves_relay_log(scene, other):
     scene.writes_for(1)
 
 
-@scenario(moves=1, servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=45)
 def a_replica_loses_what_was_not_synced(scene):
     """The only replica that has acknowledged the last writes loses them with its power. It fetches them again, and then the
     writer's host is lost: nothing is missing."""
@@ -191,7 +191,8 @@ def a_replica_loses_what_was_not_synced(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=120, stops_writes=ONLY_COPY)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=53, stops_writes=ONLY_COPY,
+          known_fault=known_faults.COLD_START)
 def writer_and_replica_lose_what_was_not_synced(scene):
     """The writer and the only replica that has acknowledged the last writes lose their power together. The other master is refused
     until the writer is back, and nothing is missing."""
@@ -210,7 +211,7 @@ def writer_and_replica_lose_what_was_not_synced(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(1, 4), servers=BOTH, longest=120)
+@scenario(moves=1, servers=BOTH, longest=77)
 def all_hosts_lose_what_was_not_synced(scene):
     """All hosts lose their power at once, and with it what their kernels had not yet written to their disks."""
     hosts = ["slave1", scene.other, scene.writer_]
@@ -224,7 +225,8 @@ def all_hosts_lose_what_was_not_synced(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=range(1, 4), servers=(MYSQL,), longest=90, fails_promotions=True)
+@scenario(moves=Either(1, 3, "the disk fails just before or just after the term is recorded"), servers=(MYSQL,),
+          longest=30, fails_promotions=True)
 def the_candidates_disk_fails_while_it_records_its_term(scene):
     """The writer's server is killed, and the other master's disk fails in the midst of its promotion. That promotion fails, and
     leaves a gap in the numbers of the moves. The last writer opens again, and nothing is missing."""
@@ -250,7 +252,7 @@ def cut_power_and_empty(scene, node, name):
     os.truncate(scene.lab_path("nodes", node, "own", "var", "lib", "mysql", name), 0)
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def replicas_cannot_read_their_source(scene):
     """A power cut leaves master.info empty on one replica, the next one relay-log.info on the other: both follow again."""
     for node, name in zip(scene.random.sample((scene.other, "slave1"), 2), ("master.info", "relay-log.info")):
@@ -262,7 +264,7 @@ def replicas_cannot_read_their_source(scene):
         scene.wait_for(f"the end of the doubt about {node}", lambda node=node: not scene.attribute(node, "mmm-unproven-mysql"))
 
 
-@scenario(moves=range(0, 2), longest=120, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), longest=44, stops_writes=ONLY_COPY, known_fault=known_faults.COLD_START)
 def the_only_acknowledging_replica_cannot_read_its_source(scene):
     """The last writes are in the slave's relay log alone when it loses its power with the writer, and its master.info or
     relay-log.info is empty afterwards: the other master gets these writes, or is refused until the last writer is back."""

@@ -7,7 +7,7 @@ import time
 
 from faults import host, network
 from faults.cancels import only_clients_reach
-from faults.scenario import BOTH, LOSSLESS, MARIADB, enter_again, scenario
+from faults.scenario import BOTH, LOSSLESS, MARIADB, Either, enter_again, scenario
 from support import slow_server
 
 WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
@@ -36,7 +36,7 @@ def await_return(scene, node):
     scene.wait(f"node={node}:online", 120)
     scene.wait_back(node)
     scene.wait("settled", 120)
-    assert not any("might be active on 2 nodes" in scene.lab("logs", each) for each in scene.nodes)
+    assert not any("might be active on 2 nodes" in scene.new_log(each) for each in scene.nodes)
 
 
 @contextlib.contextmanager
@@ -71,7 +71,7 @@ def without_a_switch_the_firewall_is_flushed_before_a_cut(scene):
     await_return(scene, scene.writer_)
 
 
-@by_lease(moves=range(0, 3), longest=30, timeouts=True)
+@by_lease(moves=2, longest=12, timeouts=True)
 def without_a_switch_the_writer_is_cut_off_in_one_direction(scene):
     """Its host hears nothing of Corosync, and then the others hear nothing of it."""
     for direction in ("input", "output"):
@@ -104,7 +104,8 @@ def without_a_switch_the_writers_host_stands_still(scene):
     await_return(scene, scene.writer_)
 
 
-@by_lease(moves=range(0, 3), longest=90, fails_promotions=True)
+@by_lease(moves=Either(0, 2, "the slave is lost just before or just after the promotion"), longest=61,
+          fails_promotions=True, restarts=1)
 def without_a_switch_a_second_host_is_lost_during_the_failover(scene):
     """The slave loses its power when the others have just missed the writer, and returns first."""
     await_leases(scene)
@@ -154,7 +155,7 @@ def without_a_switch_a_replica_is_lost_while_it_starts(scene):
     await_return(scene, "slave1")
 
 
-@by_lease(moves=range(0, 2), longest=1.5, servers=(MARIADB,))
+@by_lease(moves=Either(0, 1, "the restart takes the writer's score for a moment"), longest=1.5, servers=(MARIADB,))
 def without_a_switch_ordinary_work_trips_no_lease(scene):
     """mmm_mond is killed and upgraded, Corosync pauses for 2 s, the processors are busy, and in maintenance all
     daemons restart."""
@@ -179,7 +180,7 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
     assert scene.lab("logs", writer).count("the lease has run out") == logged
 
 
-@by_lease(longest=12, servers=(MARIADB,), timeouts=True)
+@by_lease(longest=10, servers=(MARIADB,), timeouts=True)
 def without_a_switch_mmm_mond_stands_still(scene):
     """The writer's lease runs out, and clients wait until a monitor has started the daemon anew."""
     await_leases(scene)

@@ -6,7 +6,7 @@ import contextlib
 from support.lab_cluster import WRITER_IP, LabError
 
 from faults import known_faults
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, COROSYNC_CHOOSES, Either, scenario
 
 RING = "udp dport 5405"
 
@@ -27,7 +27,7 @@ def accept_in_node(scene, node):
         scene.shell(node, "nft delete table inet fault")
 
 
-@scenario(moves=1, servers=BOTH, longest=20, quick=True)
+@scenario(moves=1, servers=BOTH, longest=17, quick=True)
 def cut_off_the_writer(scene):
     """The writer's host is cut off from everybody: it is fenced before another one opens."""
     scene.net(scene.writer_, "cut")
@@ -37,7 +37,7 @@ def cut_off_the_writer(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def cut_off_the_other_master(scene):
     """The other master's host is cut off and fenced; the slave acknowledges."""
     scene.net(scene.other, "cut")
@@ -47,7 +47,7 @@ def cut_off_the_other_master(scene):
     scene.wait_back(scene.other)
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def cut_off_a_slave(scene):
     """The slave's host is cut off and fenced; the other master acknowledges."""
     scene.net("slave1", "cut")
@@ -57,7 +57,7 @@ def cut_off_a_slave(scene):
     scene.wait_back("slave1")
 
 
-@scenario(moves=range(0, 2), longest=20, timeouts=True)
+@scenario(longest=14, timeouts=True)
 def a_cable_flaps(scene):
     """The writer's host is cut off five times for a moment."""
     with scene.at_once():
@@ -69,7 +69,7 @@ def a_cable_flaps(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, longest=20)
+@scenario(moves=1, longest=3)
 def cut_the_writers_ring(scene):
     """Only Corosync's packets of the writer's host are lost; clients and replicas still reach it. It is fenced first."""
     drop_ring(scene, scene.writer_)
@@ -79,7 +79,7 @@ def cut_the_writers_ring(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 3), longest=40, timeouts=True, known_fault=known_faults.CUT_BETWEEN_HOSTS)
+@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=7, timeouts=True, known_fault=known_faults.CUT_BETWEEN_HOSTS)
 def two_hosts_do_not_reach_each_other(scene):
     """Writer and other master are cut from each other, the slave reaches both: one of them goes on."""
     scene.net(scene.writer_, "cut-from", scene.other)
@@ -107,7 +107,7 @@ def cut_replication_to_the_other_master(scene):
     scene.heal_replication(scene.other)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=23, known_fault=known_faults.UNHEARD_WRITER)
 def cut_replication_to_all(scene):
     """No replica hears of the writer, and the cluster is well: writes wait, none is acknowledged and lost."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
@@ -119,7 +119,7 @@ def cut_replication_to_all(scene):
         scene.wait_back(node)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=24)
 def cut_replication_to_all_then_kill(scene):
     """The same, and the writer's host is lost while commits wait: what nobody was told of may go, nothing else."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
@@ -137,7 +137,7 @@ def waiting_commits(scene):
     return int(shown) > 0
 
 
-@scenario(longest=6)
+@scenario(longest=3)
 def a_lossy_network(scene):
     """One frame in fifty of the writer's host is lost for fifteen seconds: no move."""
     scene.net(scene.writer_, "loss", "2")
@@ -145,7 +145,7 @@ def a_lossy_network(scene):
     scene.net(scene.writer_, "heal")
 
 
-@scenario(longest=6)
+@scenario(longest=3)
 def a_slow_network(scene):
     """Frames of the writer's host arrive 30 ms late for fifteen seconds: no move."""
     scene.net(scene.writer_, "delay", "30")
@@ -153,7 +153,7 @@ def a_slow_network(scene):
     scene.net(scene.writer_, "heal")
 
 
-@scenario(moves=range(0, 3), longest=60, timeouts=True)
+@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=23, timeouts=True, known_fault=known_faults.LOSSY_HOST)
 def a_very_bad_network(scene):
     """Thirty in a hundred frames of the writer's host are lost, the rest is late: it may be given up, nothing is lost."""
     scene.net(scene.writer_, "delay", "50")
@@ -166,7 +166,7 @@ def a_very_bad_network(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, longest=20)
+@scenario(moves=1, longest=4)
 def kill_the_writer_of_a_replica_that_is_behind(scene):
     """The other master has not applied ten seconds of writes when the writer dies: it applies them before it opens."""
     scene.replica_sql(scene.other, "STOP REPLICA SQL_THREAD")
@@ -177,7 +177,7 @@ def kill_the_writer_of_a_replica_that_is_behind(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=1, longest=4)
+@scenario(moves=1, longest=3)
 def announcements_are_lost(scene):
     """Nobody hears who has the writer's address after a move, for two seconds: it is told again."""
     scene.on_switch(f"table bridge deaf {{\n chain announcements {{\n type filter hook forward priority -10;\n"

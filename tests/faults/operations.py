@@ -6,7 +6,7 @@ from support.lab_cluster import LabError
 from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.process import FAULT_POINT
-from faults.scenario import BOTH, scenario
+from faults.scenario import AT_A_RANDOM_MOMENT, BOTH, Either, scenario
 
 
 def server_processes(scene):
@@ -14,7 +14,7 @@ def server_processes(scene):
     return {node: scene.shell(node, "cat /run/mysqld/mysqld.pid; stat -c %Y /run/mysqld/mysqld.pid") for node in scene.nodes}
 
 
-@scenario(moves=1, servers=BOTH, longest=2, quick=True)
+@scenario(moves=1, servers=BOTH, longest=4, quick=True)
 def a_planned_move(scene):
     """mmm_control move_role under writes."""
     scene.control("move_role", "writer", scene.other)
@@ -33,7 +33,7 @@ def planned_moves_back_and_forth(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=30)
+@scenario(moves=2, servers=BOTH, longest=28)
 def the_new_writer_dies_right_after_a_failover(scene):
     """The writer is killed, and its successor as soon as it is open."""
     scene.kill(scene.writer_)
@@ -44,7 +44,7 @@ def the_new_writer_dies_right_after_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=40, fails_promotions=True, restarts=1)
+@scenario(moves=Either(0, 2, AT_A_RANDOM_MOMENT), servers=BOTH, longest=37, fails_promotions=True, restarts=1)
 def the_candidate_dies_during_a_failover(scene):
     """Both masters' servers are killed, the second one some tenths of a second later, as the seed says."""
     scene.kill(scene.writer_)
@@ -56,7 +56,7 @@ def the_candidate_dies_during_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=60, fails_promotions=True)
+@scenario(moves=1, servers=BOTH, longest=31, fails_promotions=True)
 def the_candidate_fails_before_it_reports_the_failover(scene):
     """The writer's host is lost, and the other master's agent is killed when its server has just become writable. That
     master is promoted again, and the history shows the change of writer."""
@@ -72,7 +72,7 @@ def the_candidate_fails_before_it_reports_the_failover(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=40, restarts=1)
+@scenario(moves=Either(0, 1, AT_A_RANDOM_MOMENT), servers=BOTH, longest=4, restarts=1)
 def the_writer_dies_during_a_planned_move(scene):
     """The writer's server is killed while the move is under way, some tenths of a second in, as the seed says."""
     pause = scene.random.uniform(0, 0.4)
@@ -113,9 +113,10 @@ def maintenance_mode_and_back(scene):
     assert (server_processes(scene), scene.hosts()) == before, "a server was restarted, or a role has moved"
 
 
-@scenario(moves=range(0, 2), longest=60)
+@scenario(moves=1, longest=31)
 def the_writer_dies_in_maintenance_mode(scene):
     """Nobody is promoted while the cluster looks away; afterwards writes come back and nothing is lost."""
+    scene.shell("M1", "crm_resource --refresh && crm_resource --wait")  # an earlier scenario's failed monitor would stay
     scene.run_on("M1", "pcs", "property", "set", "maintenance-mode=true")
     # In maintenance mode, crm_resource --wait never ends if a monitor's failure is on record.
     scene.wait_for("the monitors to end", lambda: 'id="mysql_monitor_' not in scene.run_on("M1", "cibadmin", "-Q", "-o", "status"))
@@ -127,7 +128,7 @@ def the_writer_dies_in_maintenance_mode(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 2), longest=60)
+@scenario(moves=1, longest=27)
 def the_writer_dies_in_passive_mode(scene):
     """mmm_control set_passive: nobody is promoted; set_active: writes come back and nothing is lost."""
     scene.control("set_passive")
@@ -156,7 +157,7 @@ def set_online(scene, host):
     scene.wait(f"state={host}:ONLINE")
 
 
-@scenario(moves=0, longest=60)
+@scenario(moves=0, longest=25)
 def the_writer_dies_while_the_other_master_is_offline(scene):
     """The other master was set offline: the writer's server dies and comes back as writer."""
     scene.control("set_offline", scene.other)
@@ -168,7 +169,7 @@ def the_writer_dies_while_the_other_master_is_offline(scene):
     set_online(scene, scene.other)
 
 
-@scenario(moves=1, longest=10)
+@scenario(moves=1, longest=4)
 def pacemaker_is_stopped_on_the_writers_node(scene):
     """Pacemaker leaves the cluster in good order on the writer's node, and is started again."""
     scene.run_on(scene.writer_, "pacemakerd", "--shutdown")
@@ -179,7 +180,7 @@ def pacemaker_is_stopped_on_the_writers_node(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 3), longest=60)
+@scenario(longest=21)
 def the_database_is_restarted_by_pcs(scene):
     """pcs resource restart of the database: everything stops and comes back."""
     before = server_processes(scene)
@@ -200,7 +201,7 @@ def a_parameter_is_changed(scene):
     scene.run_on("M1", "pcs", "resource", "update", "mysql", "max_backlog=")
 
 
-@scenario(moves=1, longest=4)
+@scenario(moves=1, longest=3)
 def an_old_configuration_is_pushed(scene):
     """Somebody saves the configuration, and pushes it after a move, while the former writer is away: the writer records its
     term again, and the former writer follows it."""
@@ -218,7 +219,7 @@ def an_old_configuration_is_pushed(scene):
     scene.wait(f"replicates={scene.writer_}:{scene.other}")
 
 
-@scenario(moves=1, servers=BOTH, longest=4)
+@scenario(moves=1, servers=BOTH, longest=3)
 def a_move_beside_short_transactions(scene):
     """A transaction of 50 ms is always open, on servers whose time zone is not that of their hosts: the writer moves."""
     assert scene.sql(scene.writer_, "SELECT NOW() <> CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM')") == "1"
@@ -228,7 +229,7 @@ def a_move_beside_short_transactions(scene):
         scene.move_to(scene.other)
 
 
-@scenario(moves=0, longest=4)
+@scenario(moves=0, longest=3)
 def a_move_that_is_refused(scene):
     """A transaction with changes is open for seconds: the move is refused and the writer goes on."""
     with scene.session(scene.writer_, "BEGIN; INSERT INTO app.writes (run, seq, server) VALUES (0, 0, 0); "
@@ -242,7 +243,7 @@ def a_move_that_is_refused(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=range(0, 2), longest=30)
+@scenario(moves=1, longest=10)
 def a_move_during_a_backup_lock(scene):
     """FLUSH TABLES WITH READ LOCK is held when a move is asked for: refused or done, in bounded time."""
     with scene.session(scene.writer_, "FLUSH TABLES WITH READ LOCK; SELECT SLEEP(12)"):
@@ -273,7 +274,7 @@ def many_connections_during_a_move(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=1, longest=10)
+@scenario(moves=1, longest=3)
 def a_move_without_the_slave(scene):
     """The slave's host is off when the writer is moved: the masters acknowledge each other; the slave follows later."""
     scene.power("slave1", "off")

@@ -4,7 +4,7 @@
 import re
 
 from faults import known_faults
-from faults.scenario import BOTH, BY_SWITCH, scenario
+from faults.scenario import AT_A_RANDOM_MOMENT, BOTH, BY_SWITCH, Either, scenario
 from faults.scene import LabError
 
 FAULT_POINT = "/run/mmm-ha/mysql-mysql.fault"  # ends the agent before a step (tests/cluster/test_fault_points.py)
@@ -14,7 +14,7 @@ FAILED_MONITOR = r"Result of (?:asyncmon|monitor) operation for mysql on \w+: (?
 LEFT_DOWN = "Not respawning .* subdaemon until cluster returns"
 
 
-@scenario(moves=1, servers=BOTH, longest=10, quick=True)
+@scenario(moves=1, servers=BOTH, longest=7, quick=True)
 def kill_the_writers_server(scene):
     """SIGKILL to the writer's server: the other master takes over, the old writer comes back as its replica."""
     scene.kill(scene.writer_)
@@ -47,7 +47,7 @@ def kill_a_slaves_server(scene):
     kill_a_replica(scene, "slave1")
 
 
-@scenario(moves=1, servers=BOTH, longest=15)
+@scenario(moves=1, servers=BOTH, longest=12)
 def stop_the_server_outside_the_cluster(scene):
     """SIGTERM to the writer's server, as an administrator's systemctl stop: a failure like another, and lossless."""
     scene.signal(scene.writer_, "TERM", *SERVERS)
@@ -56,7 +56,7 @@ def stop_the_server_outside_the_cluster(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=15, timeouts=True, quick=True)
+@scenario(moves=1, servers=BOTH, longest=14, timeouts=True, quick=True)
 def freeze_the_writers_server(scene):
     """SIGSTOP to the writer's server for good: it is replaced; when it is thawed it accepts nothing."""
     scene.freeze(scene.writer_)
@@ -93,7 +93,7 @@ def frozen(scene, node):
                                     "sed -n 's/^State:.\\(.\\).*/\\1/p' /proc/$p/status || ! [ -d /proc/$p ]; done")
 
 
-@scenario(moves=1, servers=BOTH, longest=15)
+@scenario(moves=1, servers=BOTH, longest=9)
 def kill_the_old_writer_while_it_recovers(scene):
     """The killed writer's server is killed three times more while it comes back: no endless retry, no second move."""
     scene.kill(scene.writer_)
@@ -119,7 +119,7 @@ def kill_the_watching_daemon(scene):
     assert failures() == before, "Pacemaker has recorded a failure of a server"
 
 
-@scenario(moves=1, longest=15)
+@scenario(moves=1, longest=7)
 def kill_the_watching_daemon_then_the_server(scene):
     """Without mmm_mond the monitor notices that the server has gone."""
     with scene.around_fault(scene.writer_, "kill"):
@@ -143,13 +143,13 @@ def move_through(scene, action, victim):
     scene.writes_go_on()
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=40, fails_promotions=True, restarts=1)
+@scenario(moves=Either(0, 2, AT_A_RANDOM_MOMENT), servers=BOTH, longest=32, fails_promotions=True, restarts=1)
 def kill_the_agent_while_it_promotes(scene):
     """The agent is killed before a step of a promotion, chosen by the seed: the cluster ends whole."""
     move_through(scene, "promote", scene.other)
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=40, restarts=1)
+@scenario(moves=Either(0, 1, AT_A_RANDOM_MOMENT), servers=BOTH, longest=9, restarts=1)
 def kill_the_agent_while_it_demotes(scene):
     """The agent is killed before a step of a demotion, chosen by the seed: the cluster ends whole."""
     move_through(scene, "demote", scene.writer_)
@@ -175,25 +175,25 @@ def at_rest(scene):
     return True
 
 
-@scenario(moves=range(0, 2), longest=30)
+@scenario(longest=3)
 def kill_the_controller(scene):
     """SIGKILL to pacemaker-controld on the writer's host."""
     kill_daemon(scene, "pacemaker-contr")
 
 
-@scenario(moves=range(0, 2), longest=30)
+@scenario(longest=3)
 def kill_the_executor(scene):
     """SIGKILL to pacemaker-execd on the writer's host, under which the agents run."""
     kill_daemon(scene, "pacemaker-execd")
 
 
-@scenario(moves=range(0, 2), longest=30)
+@scenario(moves=Either(0, 1, "the scheduler may run while the writer's score is missing"), longest=5)
 def kill_the_attribute_daemon(scene):
     """SIGKILL to pacemaker-attrd on the writer's host, through which hosts tell each other of themselves."""
     kill_daemon(scene, "pacemaker-attrd")
 
 
-@scenario(moves=range(0, 3), longest=30, known_fault=known_faults.DECLINED_FENCING)
+@scenario(longest=3, known_fault=known_faults.DECLINED_FENCING)
 def kill_the_configuration_daemon(scene):
     """SIGKILL to pacemaker-based, which has the CIB; where Pacemaker does not start its daemons again, the host is restarted."""
     host = scene.writer_
@@ -211,13 +211,13 @@ def kill_the_configuration_daemon(scene):
     scene.wait_back(scene.other)
 
 
-@scenario(moves=range(0, 2), longest=30)
+@scenario(longest=3)
 def kill_the_fencing_daemon(scene):
     """SIGKILL to pacemaker-fenced on the writer's host."""
     kill_daemon(scene, "pacemaker-fence")
 
 
-@scenario(moves=1, longest=30, lab=BY_SWITCH)
+@scenario(moves=1, longest=4, lab=BY_SWITCH)
 def with_a_switch_kill_the_whole_cluster_manager(scene):
     """SIGKILL to Pacemaker and Corosync on the writer's host at once: it is fenced, the other master takes over."""
     scene.signal(scene.writer_, "KILL", *PACEMAKER, "corosync")
@@ -226,7 +226,7 @@ def with_a_switch_kill_the_whole_cluster_manager(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=1, longest=30, timeouts=True, lab=BY_SWITCH)
+@scenario(moves=1, longest=5, timeouts=True, lab=BY_SWITCH)
 def with_a_switch_freeze_corosync(scene):
     """SIGSTOP to Corosync on the writer's host: the others take it for lost, fence it and go on."""
     scene.signal(scene.writer_, "STOP", "corosync")

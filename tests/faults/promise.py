@@ -11,7 +11,7 @@ import time
 from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.outsider import outsider
-from faults.scenario import ANY, AVAILABLE, BOTH, LOSSLESS, MARIADB, MYSQL, ONLY_COPY, scenario
+from faults.scenario import ANY, AVAILABLE, BOTH, BY_SWITCH, FIRST_READY, LOSSLESS, MARIADB, MYSQL, ONLY_COPY, Either, scenario
 from faults.scene import LabError
 from support.lab_cluster import PROGRAM, WRITER_IP
 from support.waiting import wait_until
@@ -82,7 +82,7 @@ def slave_as_a_bystander(scene):
 
 # Who acknowledges
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=150, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, longest=63, stops_writes=ONLY_COPY, lab=BY_SWITCH)
 def a_replica_outside_acknowledges(scene):
     """A replica outside the cluster has semi-sync on, and alone gets the last writes before the writer's host is lost: the
     cluster has told of that replica, and nobody is promoted before the writer is back."""
@@ -103,7 +103,7 @@ def a_replica_outside_acknowledges(scene):
     scene.writes_go_on(120)
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def a_replica_outside_comes_while_a_bystander_is_silent(scene):
     """A replica outside the cluster begins to acknowledge while the writer's agent cannot ask a bystander, and so cannot tell
     which of the two acknowledges: the cluster tells of that replica when the bystander answers again."""
@@ -118,7 +118,7 @@ def a_replica_outside_comes_while_a_bystander_is_silent(scene):
         scene.why_is_silent_on("a replica outside the cluster")
 
 
-@scenario(longest=30)
+@scenario(longest=4)
 def the_only_replica_is_killed_while_it_connects(scene):
     """Only the other master acknowledges. Again and again somebody kills its session on the writer, and once more while it
     connects again: each time it gets in, and commits go on."""
@@ -153,7 +153,7 @@ def a_slave_that_filters(scene):
     acknowledges_again(scene)
 
 
-@scenario(moves=1, servers=BOTH, longest=40)
+@scenario(moves=1, servers=BOTH, longest=32)
 def a_delayed_slave(scene):
     """A slave that is an hour behind on purpose alone receives when the writer's host is lost: it has not acknowledged, nobody
     waits for it, and it follows the next writer with its delay."""
@@ -169,7 +169,7 @@ def a_delayed_slave(scene):
     acknowledges_again(scene)
 
 
-@scenario(moves=1, servers=BOTH, longest=30, lab=AVAILABLE, quarantines=True)
+@scenario(moves=1, servers=BOTH, longest=14, lab=AVAILABLE, quarantines=True)
 def a_delayed_slave_has_the_last_writes(scene):
     """With durability=available only a delayed slave has the last second: the other master takes over, the history names the
     delay, and the slave keeps the writes."""
@@ -183,7 +183,7 @@ def a_delayed_slave_has_the_last_writes(scene):
     scene.kept_apart.append("slave1")
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def an_operator_names_a_bystander(scene):
     """The parameter bystanders names the slave, and then no longer: it ceases to acknowledge, and begins again."""
     scene.run_on("slave1", "pcs", "resource", "update", "mysql", "bystanders=slave1")
@@ -192,7 +192,7 @@ def an_operator_names_a_bystander(scene):
     acknowledges_again(scene)
 
 
-@scenario(moves=2, servers=BOTH, longest=40, lab=FIVE)
+@scenario(moves=2, servers=BOTH, longest=15, lab=FIVE)
 def two_writers_are_lost_in_turn(scene):
     """Five hosts, three masters: the writer's host is lost, and while it is away the next one's. The third master takes over."""
     lost = []
@@ -213,7 +213,7 @@ def two_writers_are_lost_in_turn(scene):
 
 # What people do to a server
 
-@scenario(moves=1, servers=(MYSQL,), longest=20)
+@scenario(moves=1, servers=(MYSQL,), longest=4)
 def read_only_is_persisted(scene):
     """Somebody has typed SET PERSIST read_only=OFF on the writer, whose server is killed later: it starts closed, and why tells
     of the stored value."""
@@ -227,7 +227,7 @@ def read_only_is_persisted(scene):
     scene.why_is_silent_on("PERSIST")
 
 
-@scenario(moves=3, servers=BOTH, longest=20, spoils=True)
+@scenario(moves=3, servers=BOTH, longest=5, spoils=True)
 def a_second_channel(scene):
     """The slave has a named channel that never ran, and the other master one that feeds it from outside: two moves and a failover
     later both channels are there, the feed runs, and all hosts have what was fed in."""
@@ -266,7 +266,7 @@ def a_second_channel(scene):
         scene.why_is_silent_on("a named replication channel is running")
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=90, spoils=True)
+@scenario(moves=1, servers=(MYSQL,), longest=4, spoils=True)
 def a_dump_sets_gtid_purged(scene):
     """A dump of another server is loaded on the writer, with the head that mysqldump writes: the cluster tells at once, refuses a
     move, and moves when the replicas are cloned."""
@@ -282,7 +282,7 @@ def a_dump_sets_gtid_purged(scene):
     scene.move_to(scene.other)
 
 
-@scenario(servers=BOTH, longest=120, lab=AVAILABLE, spoils=True)
+@scenario(servers=BOTH, longest=3, lab=AVAILABLE, spoils=True)
 def the_writers_log_is_reset(scene):
     """Somebody types RESET MASTER on the writer: the cluster tells that its log continues no replica, and both are cloned."""
     scene.writes_for(10)
@@ -298,7 +298,7 @@ def the_writers_log_is_reset(scene):
     scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
 
 
-@scenario(moves=1, servers=BOTH, longest=120, lab=AVAILABLE, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=3, lab=AVAILABLE, spoils=True)
 def all_logs_are_reset_by_hand(scene):
     """A DBA resets the binary logs of all hosts, and writes to the writer in between. The replicas lack nothing in the end, and
     mmm_control compare ends the warning about reused GTIDs without a clone."""
@@ -377,7 +377,7 @@ def replicate_with_certificates(scene):
     return writer, other
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=30, spoils=True)
+@scenario(moves=1, servers=BOTH, longest=29, spoils=True)
 def waiting_commits_are_freed_over_tls(scene):
     """Replication's account demands a certificate, and only the other master acknowledges. It receives a commit without
     acknowledging it, and on MariaDB its sessions are killed while they connect: commits go on."""
@@ -391,7 +391,7 @@ def waiting_commits_are_freed_over_tls(scene):
             kill_connecting_replicas(scene, writer)
 
 
-@scenario(moves=range(4, 6), servers=BOTH, longest=30, spoils=True)
+@scenario(moves=4, servers=BOTH, longest=14, spoils=True)
 def replication_logs_in_with_a_certificate(scene):
     """The DBA has given each link a certificate and verification, which the account demands: the links keep both over a move and
     a failover. Then the parameters name the files, and the agent's account demands a certificate, too."""
@@ -417,7 +417,7 @@ def replication_logs_in_with_a_certificate(scene):
     scene.run_on(writer, "pcs", "resource", "update", "mysql", *(f"tls_{name.lower()}=" for name in TLS_FILES))
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def a_transaction_is_skipped(scene):
     """An applier stops at a duplicate key, after a FLUSH on the other master: why advises no skip, and the manual's statements skip it."""
     scene.sql(scene.writer_, "DROP TABLE IF EXISTS app.skip; CREATE TABLE app.skip (id INT PRIMARY KEY)")
@@ -437,7 +437,7 @@ def a_transaction_is_skipped(scene):
         scene.wait("state=slave1:ONLINE")
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def what_the_promise_rests_on_is_watched(scene):
     """Somebody makes commits unsafe on a running server: why and the metrics tell without a preflight, and forget it again."""
     scene.sql(scene.other, "SET GLOBAL sync_binlog=0")
@@ -447,7 +447,7 @@ def what_the_promise_rests_on_is_watched(scene):
     scene.why_is_silent_on("sync_binlog")
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=20)
 def a_promotion_waits(scene):
     """The writer's host is lost while the candidate does not reach the slave's server: as long as the promotion waits for the slave,
     show gives the candidate no writer's role and its own state, and why calls no server open."""
@@ -467,7 +467,7 @@ def a_promotion_waits(scene):
 
 # Losses that nothing told of
 
-@scenario(moves=range(0, 2), servers=(MARIADB,), longest=150, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=(MARIADB,), longest=42, stops_writes=ONLY_COPY)
 def start_slave_while_the_writer_is_lost(scene):
     """The slave alone has acknowledged, and has not applied. The writer's host is lost, and somebody restarts the slave's
     replication, which drops its relay log: nobody is promoted before the writer is back."""
@@ -482,7 +482,7 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120, stops_writes=ONLY_COPY)
+@scenario(servers=BOTH, longest=71, stops_writes=ONLY_COPY)
 def the_writer_is_shut_down_while_commits_wait(scene):
     """No replica receives, and somebody shuts the writer's server down, which tells the waiting clients that their commits are
     done: the next writer has them."""
@@ -515,7 +515,7 @@ def a_power_cut_right_after_a_move(scene):
     scene.run_on("slave1", "pcs", "resource", "clear", "mysql-clone")  # mmm_control may have lost its power; its constraint expires
 
 
-@scenario(servers=(MARIADB,), longest=20)
+@scenario(servers=(MARIADB,), longest=3)
 def a_quarantine_outlasts_a_boot(scene):
     """Somebody has written to the slave, whose host then boots and cannot compare its data with the writer's."""
     scene.sql("slave1", "CREATE DATABASE by_hand")

@@ -20,7 +20,7 @@ def is_refused(scene, node, words):
     scene.stays(3, "no rebuild", lambda: rebuilds_of(scene, node) == before and not scene.findings("host_rebuilding"))
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=3)
 def an_empty_replica_is_rebuilt_once_a_day(scene):
     """The slave loses its data twice. Status, hooks and every history tell of the first rebuild; the second waits."""
     scene.run_on("slave1", "mmm_restore", "--remove-old")
@@ -36,7 +36,7 @@ def an_empty_replica_is_rebuilt_once_a_day(scene):
     scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=3)
 def a_replica_that_lacks_a_tables_file_is_rebuilt(scene):
     """One file is deleted on the slave. Its server starts all the same, and stops at the table's next row."""
     a_day_passes(scene)
@@ -48,7 +48,7 @@ def a_replica_that_lacks_a_tables_file_is_rebuilt(scene):
         scene.sql(scene.writer_, "INSERT INTO app.gone VALUES (1); DROP TABLE app.gone")
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=4)
 def replicas_that_agree_are_not_rebuilt(scene):
     """Both SQL threads stop at a row that only the writer lacks. Nor does a clone of one vouch against the other."""
     a_day_passes(scene)
@@ -67,7 +67,7 @@ def replicas_that_agree_are_not_rebuilt(scene):
     scene.finds_no_more("old_data_kept")
 
 
-@scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=10, restarts=2)
+@scenario(lab=(*AUTO, "--nodes", "M1,M2,slave1,slave2"), longest=3, restarts=2)
 def two_broken_replicas_are_rebuilt_in_turn(scene):
     """Two of three SQL threads stop at a row that somebody has added: one copy at a time, and the old data stays."""
     a_day_passes(scene)
@@ -87,7 +87,7 @@ def two_broken_replicas_are_rebuilt_in_turn(scene):
         assert not scene.shell(node, OLD_DATA)
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=3)
 def damage_counts_when_the_server_confirms_it(scene):
     """The slave's error log calls a sound table corrupted: no rebuild. Then a page of that table is overwritten."""
     a_day_passes(scene)
@@ -108,7 +108,7 @@ def damage_counts_when_the_server_confirms_it(scene):
     scene.sql(scene.writer_, "DROP TABLE app.pages, app.ready")
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=10)
+@scenario(servers=BOTH, lab=AUTO, longest=3)
 def errant_writes_are_left_to_a_person(scene):
     """Somebody writes on the slave, and then its data is damaged: the cluster does not rebuild it."""
     a_day_passes(scene)
@@ -119,7 +119,7 @@ def errant_writes_are_left_to_a_person(scene):
     scene.run_on(scene.writer_, "mmm_clone", "slave1", within=240)
 
 
-@scenario(lab=AUTO, longest=10)
+@scenario(lab=AUTO, longest=3)
 def no_rebuild_goes_onto_the_wrong_disk(scene):
     """The slave's system tables are missing because their disk is not mounted: nothing is copied there."""
     a_day_passes(scene)
@@ -133,7 +133,7 @@ def no_rebuild_goes_onto_the_wrong_disk(scene):
     scene.shell("slave1", f"cd {DATA} && mv .disk mysql")
 
 
-@scenario(lab=AUTO, longest=10)
+@scenario(lab=AUTO, longest=3)
 def data_that_cannot_be_read_is_not_taken_for_empty(scene):
     """All that the slave has left is a link to a database on a disk that is away: no rebuild until the link goes."""
     a_day_passes(scene)
@@ -143,7 +143,7 @@ def data_that_cannot_be_read_is_not_taken_for_empty(scene):
         scene.shell("slave1", f"rm {DATA}/shop")
 
 
-@scenario(lab=AUTO, longest=10)
+@scenario(lab=AUTO, longest=3)
 def a_rebuild_waits_for_a_second_replica_and_for_the_operator(scene):
     """The slave's SQL thread stops while only the slave acknowledges, and then a host is in maintenance."""
     a_day_passes(scene)
@@ -158,7 +158,7 @@ def a_rebuild_waits_for_a_second_replica_and_for_the_operator(scene):
         scene.run_on("slave1", *maintenance, "--delete")
 
 
-@scenario(moves=1, servers=BOTH, lab=AUTO, longest=40)
+@scenario(moves=1, servers=BOTH, lab=AUTO, longest=14)
 def a_former_writer_gives_up_an_unconfirmed_statement(scene):
     """The writer dies with a CREATE TABLE that no replica has: the statement is saved, and the host rebuilt."""
     a_day_passes(scene)

@@ -9,7 +9,7 @@ from faults.stale_views import status_of
 from support.lab_cluster import renaming
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def a_damaged_relay_log_is_fetched_again(scene):
     """Bytes of the slave's relay log are overwritten before they are applied."""
     scene.replica_sql("slave1", "STOP REPLICA SQL_THREAD")
@@ -21,7 +21,7 @@ def a_damaged_relay_log_is_fetched_again(scene):
     scene.assert_replicates("slave1", scene.writer_)
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def an_applier_that_gave_up_on_a_lock_goes_on(scene):
     """A reader holds a row on the slave until the SQL thread has stopped with a time-out."""
     limits = "STOP SLAVE; SET GLOBAL innodb_lock_wait_timeout = {}, GLOBAL slave_transaction_retries = {}; "
@@ -33,7 +33,7 @@ def an_applier_that_gave_up_on_a_lock_goes_on(scene):
     scene.sql("slave1", limits.format(50, 10) + "START SLAVE")
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def a_failure_expires_before_the_scheduler_sees_it(scene):
     """Pacemaker needs longer than failure-timeout to react, and the slave's server dies: it is started all the same."""
     scene.shell("slave1", "crm_attribute --name transition-delay --update 7s")
@@ -43,7 +43,7 @@ def a_failure_expires_before_the_scheduler_sees_it(scene):
     scene.shell("slave1", "crm_attribute --name transition-delay --update 60ms")
 
 
-@scenario(moves=1, servers=BOTH, lab=(*LOSSLESS, "--my-cnf", "log_bin_index=/var/log/mysql/list"), longest=30)
+@scenario(moves=1, servers=BOTH, lab=(*LOSSLESS, "--my-cnf", "log_bin_index=/var/log/mysql/list"), longest=12)
 def the_index_of_the_binary_log_is_elsewhere(scene):
     """The writer dies with a commit that no replica has: that is rolled back, and the host is not quarantined."""
     scene.cut_replication(scene.writer_, scene.other, "slave1")
@@ -56,7 +56,7 @@ def the_index_of_the_binary_log_is_elsewhere(scene):
     assert not scene.kept_apart and "rolled back" in scene.control("history", node=scene.writer_)
 
 
-@scenario(servers=BOTH, longest=30)
+@scenario(servers=BOTH, longest=3)
 def the_administrators_connection_is_taken_too(scene):
     """Clients hold all of the writer's connections, and a session of root the extra one: the agent gets in again."""
     writer = scene.writer_
@@ -73,7 +73,7 @@ def the_administrators_connection_is_taken_too(scene):
                    == str(limit))
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def an_account_is_changed_back_before_its_host_has_looked(scene):
     """A login to the other master fails in the moment in which its account has another name: the warning ends."""
     other = scene.other
@@ -87,7 +87,7 @@ def an_account_is_changed_back_before_its_host_has_looked(scene):
     scene.why_is_silent_on("needs a new login to")
 
 
-@scenario(longest=20)
+@scenario(longest=3)
 def a_replica_cannot_note_that_it_fetches_again(scene):
     """The slave drops its relay log while it cannot write to /var/lib/mmm-ha: its warning ends when it can again."""
     scene.shell("slave1", "mount --bind -o ro /var/lib/mmm-ha /var/lib/mmm-ha")
@@ -100,7 +100,7 @@ def a_replica_cannot_note_that_it_fetches_again(scene):
     scene.wait_for("the end of the warning", lambda: not scene.attribute("slave1", "mmm-unproven-mysql"))
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def a_mistyped_rebuild_keeps_no_server_down(scene):
     """Somebody sets rebuild=on, and the slave's server dies: it is started again, with a warning."""
     scene.shell("slave1", "crm_resource --resource mysql --set-parameter rebuild --parameter-value on")

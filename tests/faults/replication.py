@@ -31,7 +31,7 @@ def not_logged(scene, node, statement):
     scene.sql(node, change)
 
 
-@scenario(moves=1, servers=BOTH, longest=90, timeouts=True)
+@scenario(moves=1, servers=BOTH, longest=64, timeouts=True)
 def the_only_acknowledging_replica_hangs(scene):
     """The other master receives nothing, the slave that acknowledged hangs, the writer dies: nobody is promoted
     before the slave is asked. Thawed, it gives what it has."""
@@ -47,7 +47,7 @@ def the_only_acknowledging_replica_hangs(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=22)
 def the_candidate_gets_the_rest_from_the_slave(scene):
     """The other master receives nothing for five seconds, then the writer's host is lost: what the slave acknowledged
     is fetched from it before the other master opens."""
@@ -99,19 +99,19 @@ def restarted_with_unapplied_relay_log(scene, how):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=46)
 def the_candidate_is_killed_with_an_unapplied_relay_log(scene):
     """The other master alone acknowledged, has not applied it, and is killed as the writer is lost: nothing is lost."""
     restarted_with_unapplied_relay_log(scene, lambda: scene.kill(scene.other))
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=32)
 def the_candidate_is_stopped_with_an_unapplied_relay_log(scene):
     """The same with a server that is shut down in good order."""
     restarted_with_unapplied_relay_log(scene, lambda: scene.signal(scene.other, "TERM", *SERVERS))
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=36)
 def the_slave_starts_while_the_writer_is_being_lost(scene):
     """The slave alone acknowledged, has not applied it, and is killed right before the writer's host is lost. It starts
     when nobody knows of that loss yet, and the other master gets what it has all the same."""
@@ -126,7 +126,7 @@ def the_slave_starts_while_the_writer_is_being_lost(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=17)
 def the_candidate_is_delayed_on_purpose(scene):
     """The other master applies an hour later what it receives, and alone acknowledges, when the writer dies: it applies
     all of it at once."""
@@ -141,7 +141,7 @@ def the_candidate_is_delayed_on_purpose(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=34)
 def the_candidates_applier_has_stopped_at_an_error(scene):
     """The other master cannot apply an event (error 1032) when the writer dies: it is not promoted, the old writer comes
     back; the other master is rebuilt."""
@@ -157,7 +157,7 @@ def the_candidates_applier_has_stopped_at_an_error(scene):
     scene.kept_apart.append(scene.other)
 
 
-@scenario(longest=30, servers=BOTH, spoils=True)
+@scenario(longest=3, servers=BOTH, spoils=True)
 def a_log_that_a_replica_needs_is_purged(scene):
     """The slave is off while the writer purges its binary logs: the cluster serves, the slave is kept apart with the
     reason, and mmm_clone rebuilds the slave."""
@@ -182,7 +182,7 @@ def purged(scene, node):
     return len(scene.sql(node, "SHOW BINARY LOGS").splitlines()) == 1
 
 
-@scenario(longest=4, two_by_hand=True)
+@scenario(longest=3, two_by_hand=True)
 def a_replica_is_opened_by_hand(scene):
     """SET GLOBAL read_only=0 on the other master and on the slave: closed again; clients never reach it as writer."""
     for node in (scene.other, "slave1"):
@@ -205,7 +205,7 @@ def replication_is_stopped_by_hand(scene):
         scene.assert_replicates(node, scene.writer_)
 
 
-@scenario(longest=10)
+@scenario(longest=3)
 def a_replica_is_pointed_at_another_source(scene):
     """The slave is made a replica of the other master by hand: the agent points it at the writer again."""
     scene.sql("slave1", f"STOP SLAVE; CHANGE MASTER TO MASTER_HOST='{scene.address(scene.other)}'; START SLAVE")
@@ -213,7 +213,7 @@ def a_replica_is_pointed_at_another_source(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=30, quarantines=True)
+@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15, quarantines=True)
 def available_a_writer_that_went_on_alone_is_lost(scene):
     """durability=available: no replica hears of the writer, it goes on alone and its host is lost: what is missing is
     reported when it is back, with its number."""
@@ -239,7 +239,7 @@ def available_a_writer_that_went_on_alone_is_lost(scene):
     assert not re.search("_(IO|SQL)_Running: (Yes|Connecting)", link), link
 
 
-@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=15, keeps_all=True)
+@scenario(moves=1, lab=AVAILABLE, servers=BOTH, longest=3, keeps_all=True)
 def available_kill_the_writers_server(scene):
     """durability=available: with replicas that acknowledge, a killed server loses nothing either."""
     forecasts(scene, "survives", scene.writer_, proof="has_gaps")
@@ -249,11 +249,11 @@ def available_kill_the_writers_server(scene):
     scene.wait_back(scene.writer_)
 
 
-enter_again(freeze_the_writers_server, "available", __name__, moves=1, lab=AVAILABLE, longest=15, timeouts=True, keeps_all=True)
-enter_again(the_candidate_gets_the_rest_from_the_slave, "available", __name__, moves=1, lab=AVAILABLE, longest=90, keeps_all=True)
+enter_again(freeze_the_writers_server, "available", __name__, moves=1, lab=AVAILABLE, longest=12, timeouts=True, keeps_all=True)
+enter_again(the_candidate_gets_the_rest_from_the_slave, "available", __name__, moves=1, lab=AVAILABLE, longest=12, keeps_all=True)
 
 
-@scenario(longest=60)
+@scenario(longest=3)
 def the_ring_closes_after_a_clone(scene):
     """The other master is quarantined while the writes go on, and is then cloned. Its new binary log begins after the writer's
     position in the ring. The writer replicates from that master again."""

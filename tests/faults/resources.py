@@ -36,7 +36,7 @@ def make_room(scene, node):
     scene.shell(node, f"rm -f {SMALL}/fill")
 
 
-@scenario(moves=range(1, 4), servers=BOTH, longest=60)
+@scenario(moves=2, servers=BOTH, longest=13, restarts=1)
 def the_writers_disk_is_full(scene):
     """No room is left for the writer's binary log: another one writes; with room again the host serves."""
     small_disk(scene, scene.other)
@@ -49,7 +49,7 @@ def the_writers_disk_is_full(scene):
     large_disk(scene, scene.other)
 
 
-@scenario(longest=6, servers=BOTH)
+@scenario(longest=3, servers=BOTH)
 def a_slaves_disk_is_full(scene):
     """No room is left for a slave's relay log: it loses its readers, the others serve; with room again it catches up."""
     small_disk(scene, "slave1")
@@ -85,7 +85,7 @@ def the_writers_disk_stalls_for_a_moment(scene):
     scene.writes_go_on()
 
 
-@scenario(servers=BOTH, longest=20, timeouts=True)
+@scenario(servers=BOTH, longest=3, timeouts=True)
 def a_slaves_disk_stalls(scene):
     """A slave's disk takes nothing any more: it loses its readers, the others serve; when the disk goes on it catches up."""
     scene.own_disk("slave1")
@@ -96,7 +96,7 @@ def a_slaves_disk_stalls(scene):
     scene.wait_back("slave1")
 
 
-@scenario(moves=2, servers=BOTH, longest=20)
+@scenario(moves=2, servers=BOTH, longest=9)
 def the_writers_disk_fails(scene):
     """The writer's disk refuses every write, and has lost what was not synced: another one writes; repaired, the host serves."""
     scene.own_disk(scene.other)
@@ -108,14 +108,14 @@ def the_writers_disk_fails(scene):
     scene.wait_back(scene.other)
 
 
-@scenario(longest=4)
+@scenario(longest=3)
 def the_writers_host_is_busy(scene):
     """Six programs that compute without end on the writer's host for ten seconds: no move."""
     scene.shell(scene.writer_, "for i in 1 2 3 4 5 6; do timeout 10 sh -c 'while :; do :; done' >/dev/null 2>&1 & done; true")
     scene.writes_for(10)
 
 
-@scenario(longest=4)
+@scenario(longest=3)
 def the_writer_has_no_connection_left(scene):
     """Clients take all connections of the writer's server: degraded is not dead, no move."""
     with scene.connections(400):

@@ -29,6 +29,10 @@ class Either:
 
 ONLY_COPY = "only the missing host is known to have all confirmed commits"
 ANY = Either(0, 1000, "the seed chooses the faults")
+# For Either.because.
+FIRST_READY = "both masters have all commits, and the one that is ready first is promoted"
+AT_A_RANDOM_MOMENT = "the seed chooses the moment of the fault"
+COROSYNC_CHOOSES = "Corosync chooses the host that has to leave"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -83,8 +87,6 @@ class Scenario:
         return tuple(named.split(",")) if named else NODES
 
     def allows(self, moves):
-        if isinstance(self.moves, range):  # TEMP
-            return moves in self.moves
         return self.moves.least <= moves <= self.moves.most if isinstance(self.moves, Either) else moves == self.moves
 
 

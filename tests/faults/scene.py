@@ -56,6 +56,7 @@ class Scene(LabCluster):
     def begin(self, rate=RATE, cancel_ms=0, at_full_load=False):
         self.writer_, self.other = self.masters()
         self._first_boots = {node: self.boot_of(node) for node in self.nodes}
+        self._log_sizes = {node: os.path.getsize(self._pacemaker_log(node)) for node in self.nodes}
         self.watch = Watch(f"{self.folder}/watch.jsonl", self.environment())
         self._client = {"cancel_ms": cancel_ms, **(FULL_LOAD if at_full_load else {"rate": rate})}
         self.start_client()
@@ -267,6 +268,15 @@ class Scene(LabCluster):
 
     def finds_no_more(self, code, within=30):
         self.wait_for(f"the end of the finding {code}", lambda: not self.findings(code), within)
+
+    def new_log(self, node):
+        """What Pacemaker and the agents have logged on the node during this scenario."""
+        with open(self._pacemaker_log(node), encoding="utf-8", errors="replace") as file:
+            file.seek(self._log_sizes[node])
+            return file.read()
+
+    def _pacemaker_log(self, node):
+        return self.lab_path("nodes", node, "own/var/log/pacemaker/pacemaker.log")
 
     def logs(self, node, words, within=60, before=0):
         """Waits until the node's log has these words more often than before. A lab keeps the log of earlier scenarios."""

@@ -27,13 +27,13 @@ def go_through_all(scene):
     assert "OK: slave1 was rebuilt from " in told, told
 
 
-@scenario(moves=3, servers=WITH_SEMI_SYNC, longest=60)
+@scenario(moves=3, servers=WITH_SEMI_SYNC, longest=14)
 def a_move_a_kill_a_lost_host_and_a_clone(scene):
     """A planned move; the new writer's server is killed; the next writer's host loses its power; the slave is cloned."""
     go_through_all(scene)
 
 
-@scenario(moves=3, servers=("mysql-5.6",), lab=AVAILABLE, longest=60)
+@scenario(moves=3, servers=("mysql-5.6",), lab=AVAILABLE, longest=12)
 def the_four_without_semi_sync(scene):
     """A move, a kill, a lost host and a clone on a server that has neither semi-synchronous replication nor GTID."""
     # Without xtrabackup nothing can copy the data of this server while it runs.
@@ -41,14 +41,14 @@ def the_four_without_semi_sync(scene):
     go_through_all(scene)
 
 
-@scenario(moves=3, servers=BOTH, lab=(*LOSSLESS, "--layout"), longest=60)
+@scenario(moves=3, servers=BOTH, lab=(*LOSSLESS, "--layout"), longest=14)
 def the_four_with_files_elsewhere(scene):
     """A move, a kill, a lost host and a clone where the logs have a file system of their own, and the data directory is a link
     to a mount point."""
     go_through_all(scene)
 
 
-@scenario(servers=("mysql-5.7", MYSQL), lab=(*LOSSLESS, "--my-cnf", "relay-log="), spoils=True, longest=60)
+@scenario(servers=("mysql-5.7", MYSQL), lab=(*LOSSLESS, "--my-cnf", "relay-log="), spoils=True, longest=3)
 def a_host_is_renamed(scene):
     """The relay log is named after the host, as under older releases of mmm_config, and the host gets another name: its server
     cannot open that log any more, and fetches everything again."""

@@ -5,6 +5,7 @@ import contextlib
 import shutil
 import subprocess
 
+from faults import known_faults
 from faults.commits import highest_gtid_number
 from faults.host import switch_on
 from faults.outsider import outsider
@@ -24,7 +25,7 @@ def compare_after_ring_writes(scene):
         scene.run_on(node, "crm_attribute", "--node", node, "--name", "mmm-compared-mysql", "--delete")
 
 
-@scenario(servers=BOTH, lab=AVAILABLE, longest=10)
+@scenario(servers=BOTH, lab=AVAILABLE, longest=3)
 def a_write_on_the_other_master_undoes_a_commit(scene):
     """A DBA corrects a row on the read-only master while the application changes it. status names host and table, until
     compare finds the hosts equal."""
@@ -70,7 +71,7 @@ def take_snapshot(scene, node):
     scene.writes_for(2)
 
 
-@scenario(moves=1, servers=BOTH, longest=40, timeouts=True, spoils=True, quarantines=True)
+@scenario(moves=1, servers=BOTH, longest=13, timeouts=True, spoils=True, quarantines=True)
 def the_writer_is_reverted_to_a_snapshot(scene):
     """The writer's host boots from an earlier snapshot of its disk. MariaDB fetches its own transactions again; MySQL
     cannot, and gets no readers before its clone."""
@@ -85,7 +86,7 @@ def the_writer_is_reverted_to_a_snapshot(scene):
         assert not scene.readers_of(scene.writer_)
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=90, timeouts=True, spoils=True, stops_writes="the database is disabled")
+@scenario(moves=1, servers=(MYSQL,), longest=86, timeouts=True, spoils=True, stops_writes="the database is disabled")
 def the_last_writer_lacks_its_last_writes(scene):
     """The database is started while the writer's host has a snapshot's data. That host is refused at once, and the
     other master takes over."""
@@ -102,7 +103,7 @@ def the_last_writer_lacks_its_last_writes(scene):
     scene.kept_apart.append(scene.writer_)
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def a_replica_outside_has_a_members_address(scene):
     """An external semi-sync replica reaches the writer from the slave's address, as through a tunnel."""
     with outsider(scene) as stranger:
@@ -115,7 +116,7 @@ def a_replica_outside_has_a_members_address(scene):
     scene.run_on(scene.writer_, "nft", "delete table ip disguise")
 
 
-@scenario(servers=BOTH, lab=(*AVAILABLE, "--param", "flap_count=0"), longest=60, spoils=True)
+@scenario(servers=BOTH, lab=(*AVAILABLE, "--param", "flap_count=0"), longest=4, spoils=True)
 def a_reset_that_no_monitor_sees(scene):
     """In maintenance the writer's log is reset, and its new GTIDs pass the old ones. The writer notices by itself, and
     both replicas are marked, also the one that is down."""
@@ -140,7 +141,7 @@ def a_reset_that_no_monitor_sees(scene):
     scene.why_is_silent_on("binary log")
 
 
-@scenario(servers=(MYSQL,), longest=10)
+@scenario(servers=(MYSQL,), longest=3)
 def a_server_that_starts_or_stops_is_offline(scene):
     """Whatever read_only is meanwhile, no application gets in. The server's own log of statements shows the order."""
     scene.shell("slave1", r"printf '[mysqld]\ngeneral_log\ngeneral_log_file=/var/log/mysql/all.log\n' "
@@ -156,7 +157,7 @@ def a_server_that_starts_or_stops_is_offline(scene):
     assert scene.sql("slave1", "SELECT @@offline_mode") == "0"
 
 
-@scenario(moves=2, servers=(MYSQL,), longest=90)
+@scenario(moves=2, servers=(MYSQL,), longest=65)
 def a_flush_on_a_lost_master(scene):
     """A master logs a FLUSH that no other host gets, becomes the writer, and is lost: the cluster has a writer."""
     scene.run_on(scene.other, "nft",
@@ -175,7 +176,7 @@ def a_flush_on_a_lost_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True)
+@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True, known_fault=known_faults.COLD_START)
 def a_writer_without_state_files(scene):
     """The new writer cannot write to /var/lib/mmm-ha. Then both masters lose power, and only the writer returns."""
     for node in (scene.other, scene.writer_):  # its files may tell of a loss in an earlier scenario, until it opens

@@ -7,7 +7,7 @@ import json
 
 from faults.everyday.own_log import follows_on
 from faults.host import switch_on
-from faults.scenario import BOTH, BY_SWITCH, OWN_TOKEN, scenario
+from faults.scenario import BOTH, BY_SWITCH, FIRST_READY, OWN_TOKEN, Either, scenario
 
 FENCING_SECONDS = 20
 
@@ -86,7 +86,7 @@ def a_writer_is_cut_off_during_a_slow_fencing(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=range(0, 3), longest=60, lab=BY_SWITCH)
+@scenario(moves=Either(0, 1, FIRST_READY), longest=50, lab=BY_SWITCH)
 def the_writers_server_dies_during_a_slow_fencing(scene):
     """The cluster fences the slave for 20 s when the writer's server is killed. The other master is not blamed for the wait."""
     with slow_fencing(scene), never_logs(scene, (scene.other,), "to REPLICATION_FAIL"):
@@ -98,7 +98,7 @@ def the_writers_server_dies_during_a_slow_fencing(scene):
     switch_on(scene, "slave1", scene.writer_)
 
 
-@scenario(moves=1, longest=20)
+@scenario(moves=1, longest=4)
 def the_writers_host_shuts_down(scene):
     """Pacemaker stops on the writer's host, as at a reboot. The history calls the move planned, though that host has left."""
     scene.shell(scene.writer_, "systemctl stop corosync", within=120)
@@ -109,7 +109,7 @@ def the_writers_host_shuts_down(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=120)
+@scenario(moves=Either(0, 1, "M2 may be the writer already"), servers=BOTH, longest=69)
 def the_last_writer_is_preferred_after_a_power_cut(scene):
     """The second of `masters` is the writer and the first one is behind when all hosts lose their power. The last writer opens again."""
     first, second = sorted((scene.writer_, scene.other))

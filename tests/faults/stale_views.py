@@ -22,7 +22,7 @@ def the_network_is_restarted(scene):
     scene.shell("slave1", "crm_resource --cleanup")
 
 
-@scenario(longest=5)
+@scenario(longest=3)
 def the_candidate_fails_while_a_move_waits_for_it(scene):
     """The other master's SQL thread stops with an error while move_role waits: the writer is left alone."""
     other, history = scene.other, scene.control("history")
@@ -38,7 +38,7 @@ def the_candidate_fails_while_a_move_waits_for_it(scene):
     assert scene.control("history") == history
 
 
-@scenario(servers=BOTH, longest=30)
+@scenario(servers=BOTH, longest=4)
 def a_clone_avoids_a_replica_that_has_just_failed(scene):
     """One statement stops both replicas, and the slave is rebuilt at once: from the writer."""
     scene.sql(scene.writer_, "SET sql_log_bin = 0; CREATE TABLE app.unlogged (id INT PRIMARY KEY); "
@@ -49,7 +49,7 @@ def a_clone_avoids_a_replica_that_has_just_failed(scene):
     scene.sql(scene.writer_, "DROP TABLE app.unlogged")
 
 
-@scenario(longest=60)
+@scenario(longest=52)
 def a_busy_slave_reconnects_to_the_same_writer(scene):
     """Both replicas apply a long statement while the writer is killed and promoted again: the slave receives again."""
     writer = scene.writer_

@@ -3,7 +3,7 @@
 """Two hosts and a third vote: the cuts and power losses of three hosts, with a quorum device and with a node that only votes."""
 from faults import host, network
 from faults.forecasts import forecasts
-from faults.scenario import AVAILABLE, enter_again
+from faults.scenario import AVAILABLE, COROSYNC_CHOOSES, Either, enter_again
 from mmmlab.topology import ARBITER
 
 KINDS = {"with-a-quorum-device": "device", "with-a-voter": "voter"}
@@ -85,19 +85,20 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
+# With durability=available a writer that is cut off commits alone until it is fenced, and is quarantined for that.
 SCENARIOS = (
-    (network.cut_off_the_writer, {"moves": 1, "longest": 20}),
-    (network.cut_off_the_other_master, {"longest": 15}),
-    (the_hosts_do_not_reach_each_other, {"moves": range(0, 3), "longest": 40, "timeouts": True}),
+    (network.cut_off_the_writer, {"moves": 1, "longest": 16, "quarantines": True}),
+    (network.cut_off_the_other_master, {"longest": 4}),
+    (the_hosts_do_not_reach_each_other, {"moves": Either(0, 1, COROSYNC_CHOOSES), "longest": 40, "timeouts": True, "quarantines": True}),
     (cut_off_the_arbiter, {"longest": 3}),
     (power_off_the_arbiter, {"longest": 3}),
-    (power_off_arbiter_and_other_master, {"longest": 120}),
-    (power_off_all, {"moves": range(0, 2), "longest": 120}),
+    (power_off_arbiter_and_other_master, {"longest": 27, "restarts": 1}),
+    (power_off_all, {"longest": 77}),
 )
 # A voter is on the ring, and loses the writer's host as the other master does. A device has a connection of its own.
 RING_CUTS = {
-    "device": (cut_the_writers_ring, {"moves": range(0, 2), "longest": 20}),
-    "voter": (network.cut_the_writers_ring, {"moves": 1, "longest": 20}),
+    "device": (cut_the_writers_ring, {"moves": Either(0, 1, "the device votes for M1, which may be the writer"), "longest": 9, "restarts": 1}),
+    "voter": (network.cut_the_writers_ring, {"moves": 1, "longest": 9}),
 }
 
 for prefix, vote in KINDS.items():

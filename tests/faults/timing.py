@@ -65,7 +65,7 @@ def one_of_seven_hosts_is_lost(scene):
     the_history_tells_what_a_lost_host_has_cost(scene)
 
 
-@scenario(moves=1, lab=BY_SWITCH, longest=120, spoils=True)
+@scenario(moves=1, lab=BY_SWITCH, longest=25, spoils=True)
 def the_fencing_device_comes_back(scene):
     """The device is lost with the writer's host, and is back after more than ten attempts: nobody has to help."""
     def connect_device(path, *nodes):
@@ -84,7 +84,7 @@ def the_fencing_device_comes_back(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=1, lab=BY_SWITCH, longest=5, spoils=True)
+@scenario(moves=1, lab=BY_SWITCH, longest=4, spoils=True)
 def a_failover_waits_for_no_slow_fencing_device(scene):
     """Each host has a device that needs 10 s to start, and the writer's server is killed: no device is moved."""
     def stops_of_devices():

@@ -57,7 +57,7 @@ def is_one_finding(scene, words, seconds):
     scene.note(warnings()[0])
 
 
-@scenario(moves=1, servers=BOTH, longest=60)
+@scenario(moves=1, servers=BOTH, longest=25)
 def the_writer_refuses_new_clients_in_many_ways(scene):
     """Settings, the account and triggers refuse new clients: status quotes the server once, and a switchover helps."""
     writer = scene.writer_
@@ -91,7 +91,7 @@ def the_writer_refuses_new_clients_in_many_ways(scene):
     scene.sql(writer, f"SET GLOBAL {read_only} = OFF")
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=3)
 def the_writer_refuses_the_clusters_accounts(scene):
     """The agent's account, then that of replication, is locked on the writer: many checks fail, with one finding."""
     for user in ("mmm_agent", "mmm_replication"):
@@ -101,7 +101,7 @@ def the_writer_refuses_the_clusters_accounts(scene):
         scene.why_is_silent_on("is locked")
 
 
-@scenario(servers=BOTH, longest=90)
+@scenario(servers=BOTH, longest=89)
 def the_tried_statement_waits_for_a_replica(scene):
     """No replica can log in for 30 s, so commits wait: the tries of the `statement` do not pile up on the writer."""
     def sessions(user):
@@ -124,7 +124,7 @@ def the_tried_statement_waits_for_a_replica(scene):
     scene.sql(scene.writer_, f"SET GLOBAL max_connections = {usual}")
 
 
-@scenario(moves=1, servers=BOTH, longest=150, restarts=1)
+@scenario(moves=1, servers=BOTH, longest=4, restarts=1)
 def the_writer_can_start_no_thread(scene):
     """The writer's server lets nobody in, not even the agent: status quotes it, and its advice brings a failover."""
     writer = scene.writer_
@@ -140,7 +140,7 @@ def the_writer_can_start_no_thread(scene):
     scene.wait_back(writer)
 
 
-@scenario(longest=5)
+@scenario(longest=3)
 def a_firewall_closes_only_the_floating_addresses(scene):
     """New connections to the writer's address are rejected, and then those to a reader address: status names each."""
     reader = scene.readers_of("slave1")[0].removeprefix("reader(").removesuffix(")")
@@ -156,7 +156,7 @@ def a_firewall_closes_only_the_floating_addresses(scene):
     accept_in_node(scene, "slave1")
 
 
-@scenario(lab=(*LOSSLESS, "--param", "max_backlog=30"), servers=BOTH, longest=10)
+@scenario(lab=(*LOSSLESS, "--param", "max_backlog=30"), servers=BOTH, longest=3)
 def reads_queue_behind_an_alter_on_the_slave(scene):
     """A report holds up an ALTER on the slave: no alarm until reads wait too, and status names the report."""
     scene.sql(scene.writer_, "CREATE TABLE app.orders (id INT PRIMARY KEY)")
@@ -173,7 +173,7 @@ def reads_queue_behind_an_alter_on_the_slave(scene):
     scene.sql(scene.writer_, "DROP TABLE app.orders")
 
 
-@scenario(moves=2, longest=90, spoils=True)
+@scenario(moves=2, longest=21, spoils=True)
 def the_candidate_has_no_link_to_the_clients(scene):
     """The writer's address has its own cable. Without it no failover is promised; with it the host is tried again."""
     def switch(*words):
@@ -200,7 +200,7 @@ def the_candidate_has_no_link_to_the_clients(scene):
     update(WRITER_IP, "", usual)
 
 
-@scenario(servers=BOTH, longest=5)
+@scenario(servers=BOTH, longest=3)
 def the_application_could_not_log_in_on_the_candidate(scene):
     """The other master lacks an account that is in use, and then refuses client.cnf: no failover is promised."""
     scene.sql(scene.writer_, "SET sql_log_bin = 0; CREATE USER shop IDENTIFIED BY 'Shop-4711'")
@@ -216,7 +216,7 @@ def the_application_could_not_log_in_on_the_candidate(scene):
         scene.finds_no_more("failover_stops")
 
 
-@scenario(servers=(MYSQL,), longest=30)
+@scenario(servers=(MYSQL,), longest=3)
 def the_masters_have_different_rsa_keys(scene):
     """The keys differ: the plan says so, and status warns once client.cnf names the writer's key."""
     shutil.copy(scene.root(scene.writer_, "/var/lib/mysql/public_key.pem"), scene.root(scene.other, "/run/writer.pem"))

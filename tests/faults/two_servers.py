@@ -8,7 +8,7 @@ import time
 
 from faults.commits import metric
 from faults.host import switch_on
-from faults.scenario import ANY, BOTH, BY_SWITCH, LOSSLESS, ONLY_COPY, OWN_TOKEN, enter_again
+from faults.scenario import ANY, BOTH, BY_SWITCH, FIRST_READY, LOSSLESS, ONLY_COPY, OWN_TOKEN, Either, enter_again
 from faults.scene import LabError
 from faults.slow_hosts import lengthen_token, slow_fencing
 from mmmlab.topology import ARBITER
@@ -19,6 +19,8 @@ FAULT_FILE = "/run/mmm-ha/mysql-mysql.fault"
 # Two nodes with a quorum device cannot fence by the lease.
 PAIRS = {"voter": ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS),
          "device": ("--nodes", "M1,M2", "--third-vote", "device", *BY_SWITCH)}
+# Nor can the lease fence a writer that commits alone.
+VOTER_AND_SWITCH = ("--nodes", "M1,M2", "--third-vote", "voter", *BY_SWITCH)
 VOTER_AND_OWN_TOKEN = ("--nodes", "M1,M2", "--third-vote", "voter", *OWN_TOKEN)
 ONE_COPY = "the latest commits have only one copy"
 
@@ -246,18 +248,21 @@ def faults_around_the_records(scene):
 SCENARIOS = (
     (kill_the_replica, {"longest": 4, "servers": BOTH}),
     (power_off_the_replica, {"longest": 10, "servers": BOTH}),
-    (power_off_the_writer, {"moves": 1, "longest": 20, "servers": BOTH}),
-    (lose_the_writer_before_the_replica_has_caught_up, {"moves": range(0, 2), "longest": 120, "servers": BOTH, "stops_writes": ONLY_COPY}),
-    (lose_the_writer_before_the_replica_boots, {"moves": range(0, 2), "longest": 120, "stops_writes": ONLY_COPY}),
-    (lose_the_new_writer_before_the_former_one_boots, {"moves": range(1, 3), "longest": 120, "stops_writes": ONLY_COPY}),
+    (power_off_the_writer, {"moves": 1, "longest": 13, "servers": BOTH}),
+    (lose_the_writer_before_the_replica_has_caught_up, {"moves": Either(0, 1, FIRST_READY), "longest": 68, "servers": BOTH, "stops_writes": ONLY_COPY}),
+    (lose_the_writer_before_the_replica_boots, {"moves": Either(0, 1, FIRST_READY), "longest": 99, "stops_writes": ONLY_COPY}),
+    (lose_the_new_writer_before_the_former_one_boots, {"moves": Either(1, 2, FIRST_READY), "longest": 104, "stops_writes": ONLY_COPY}),
     (faults_around_the_records, {"moves": ANY, "longest": 180, "timeouts": True, "servers": BOTH}),
 )
+LOSE_A_LONE_WRITER = (lose_the_writer_before_the_replica_has_caught_up, lose_the_writer_before_the_replica_boots,
+                      lose_the_new_writer_before_the_former_one_boots, faults_around_the_records)
 WITH_A_VOTER = (
     (cut_off_the_writer, {"moves": 1, "longest": 60, "timeouts": True, "spoils": True, "lab": VOTER_AND_OWN_TOKEN}),
-    (the_agent_is_killed_between_the_steps, {"moves": ANY, "longest": 30}),
-    (a_host_has_not_confirmed, {"longest": 60, "timeouts": True, "stops_writes": "the writer may not go on alone"}),
+    (the_agent_is_killed_between_the_steps, {"longest": 9}),
+    (a_host_has_not_confirmed, {"longest": 23, "timeouts": True, "stops_writes": "the writer may not go on alone"}),
 )
 
 for prefix, vote, own in (("two-servers-and-a-voter", "voter", WITH_A_VOTER), ("two-servers-and-a-device", "device", ())):
     for act, rules in (*SCENARIOS, *own):
-        enter_again(act, prefix, __name__, **{"lab": PAIRS[vote], **rules})
+        lab = VOTER_AND_SWITCH if vote == "voter" and act in LOSE_A_LONE_WRITER else PAIRS[vote]
+        enter_again(act, prefix, __name__, **{"lab": lab, **rules})

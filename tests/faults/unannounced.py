@@ -6,12 +6,12 @@ import concurrent.futures
 import contextlib
 import re
 
-from faults import evidence
+from faults import evidence, known_faults
 from faults.forgetting import MONITORS, OWN_DISKS, is_open, lacking, why
 from faults.host import switch_on
 from faults.process import SERVERS
 from faults.promise import acknowledging_replicas
-from faults.scenario import AVAILABLE, BOTH, MYSQL, ONLY_COPY, scenario
+from faults.scenario import AVAILABLE, BOTH, FIRST_READY, MYSQL, ONLY_COPY, Either, scenario
 from faults.scene import LabError
 from support.waiting import wait_until
 
@@ -83,7 +83,7 @@ def commit_while_the_slave_leaves(scene):
     assert not was_too_quick, f"the commit had ended before the slave left: this machine needs more than {TEXTS} rows"
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=20)
+@scenario(moves=1, servers=(MYSQL,), longest=3)
 def replica_leaves_during_a_slow_commit(scene):
     """Only the slave has acknowledged a commit, and goes into standby before the writer has finished it. The client
     gets its OK, and the writer's host is lost. The other master is refused until the slave is back, and fetches it."""
@@ -122,7 +122,7 @@ def lose_the_writers_disk(scene):
         scene.fail_disk_now(scene.writer_)
 
 
-@scenario(moves=range(0, 2), servers=BOTH, lab=OWN_DISKS, longest=180, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=110, stops_writes=ONLY_COPY, restarts=1)
 def absent_slave_acknowledges(scene):
     """The slave has left the cluster, and a DBA starts its server and its replication by hand. It alone has the last
     commits when the writer's disk fails. The cluster has told of that replica, and the other master is not promoted
@@ -170,7 +170,8 @@ def cut_the_masters_power(scene):
     scene.cut_power_at_once(scene.writer_, scene.other, unsynced=(scene.writer_,))
 
 
-@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=180, stops_writes=ONLY_COPY)
+@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=87, stops_writes=ONLY_COPY,
+          known_fault=known_faults.COLD_START)
 def syncs_are_switched_off_for_an_import(scene):
     """SET GLOBAL has switched the writer's syncs off. Only the other master has the last commits when both masters lose
     their power. The last writer boots first, and is refused. The other master, whose relay log is synced, takes over
@@ -226,7 +227,7 @@ def rebuild_the_slave_if_it_differs(scene):
         scene.run_on(scene.writer_, "mmm_clone", "slave1", "--from", scene.writer_, within=300)
 
 
-@scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=180, spoils=True)
+@scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=33, spoils=True)
 def available_syncs_are_switched_off_before_a_power_cut(scene):
     """The writer's syncs are switched off two seconds before both masters lose their power. It boots first, and opens
     without its last commits. It gives none of their GTIDs again. The other master, which has them, is quarantined, and
@@ -263,7 +264,7 @@ def available_syncs_are_switched_off_before_a_power_cut(scene):
 
 # The data's files
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=20, restarts=3)
+@scenario(servers=BOTH, longest=3, restarts=3)
 def data_moves_to_bigger_disks(scene):
     """In maintenance all servers are shut down cleanly, the writer first, and copies replace their files. All hosts
     answer with the same transactions, so there is a writer again, and nobody has to accept a loss."""

@@ -85,7 +85,7 @@ def a_cut_off_writer_stops_confirming_beside_an_external_replica(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=60, timeouts=True, spoils=True, quarantines=True)
+@scenario(moves=1, servers=BOTH, longest=3, timeouts=True, spoils=True, quarantines=True)
 def commits_that_only_an_external_replica_has_are_recovered(scene):
     """The guard is frozen, which widens its window. When the old writer returns, the history reports the loss, and
     `mmm_control quarantine --sql` gives the rows back."""

@@ -28,7 +28,7 @@ def senders(scene):
     kill_sessions(scene, scene.writer(), "COMMAND LIKE 'Binlog Dump%'")
 
 
-@scenario(moves=range(2, 4), servers=BOTH, longest=20)
+@scenario(moves=2, servers=BOTH, longest=9)
 def passwords_are_changed(scene):
     """The agent's password, then replication's, is changed on the writer and then in the files of all hosts: before, between and
     after replicas connect again, the writer moves, and its server dies."""
@@ -49,7 +49,7 @@ def passwords_are_changed(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=10)
+@scenario(moves=1, servers=BOTH, longest=4)
 def accounts_come_and_go(scene):
     """New users, roles and grants on the writer; accounts that are made on a replica alone, for a report or by mistake."""
     with scene.work("users, roles and grants on the writer"):
@@ -80,7 +80,7 @@ def new_certificate(scene, node, number):
     scene.sql(node, "FLUSH SSL" if scene.is_mariadb else "ALTER INSTANCE RELOAD TLS")
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=10)
+@scenario(moves=1, servers=(MYSQL,), longest=4)
 def certificates_are_renewed(scene):
     """Each server gets a new certificate of a new authority while it runs, and replicas connect again."""
     for number, node in enumerate(scene.nodes):

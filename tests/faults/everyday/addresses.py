@@ -7,7 +7,7 @@ import subprocess
 
 from support.lab_cluster import WRITER_IP
 
-from faults.scenario import AVAILABLE, scenario
+from faults.scenario import AVAILABLE, Either, scenario
 
 CARD = "lan0"
 
@@ -47,7 +47,7 @@ def failed_to_start(scene):
     return re.findall(r'op_key="writer_start_0" node="(\w+)"', found)
 
 
-@scenario(moves=range(0, 7), longest=60)
+@scenario(moves=Either(1, 6, "the masters take turns for as long as no address can start"), longest=26)
 def the_switch_of_the_clients_restarts(scene):
     """The links of all hosts to the clients' network are down for a while, so that the writer's address can be nowhere. It
     is back soon after them, without anybody's help."""
@@ -59,7 +59,8 @@ def the_switch_of_the_clients_restarts(scene):
         scene.writes_go_on(30)
 
 
-@scenario(moves=range(0, 2), longest=40, lab=(*AVAILABLE, "--nodes", "M1,M2"))
+@scenario(moves=Either(0, 1, "the host with fewer readers may be the writer already"), longest=4,
+          lab=(*AVAILABLE, "--nodes", "M1,M2"))
 def two_masters_lose_each_other(scene):
     """Two hosts without a third vote are cut from each other, and the other one has more readers' addresses: the writer's
     host survives, as priority-fencing-delay says."""

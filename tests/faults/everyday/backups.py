@@ -15,7 +15,7 @@ def a_dump_on_each_host(scene):
         scene.writes_go_on()
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=4)
 def dumps_with_positions_and_locks(scene):
     """What backup scripts add to a dump: the position in the log, a lock over everything, the place of the replica, for which
     mysqldump stops its applier."""
@@ -31,7 +31,7 @@ def dumps_with_positions_and_locks(scene):
             scene.shell(node, f"{whole} --single-transaction {replica}=2 >/dev/null")
 
 
-@scenario(longest=10, servers=(MARIADB,))
+@scenario(longest=4, servers=(MARIADB,))
 def physical_backups(scene):
     """mariadb-backup on each host, on replicas with the options that stop the applier while temporary tables are open."""
     for node, options in ((scene.writer_, ""), (scene.other, "--slave-info --safe-slave-backup"), ("slave1", "--slave-info")):
@@ -61,7 +61,7 @@ def stages(scene):
             else "LOCK INSTANCE FOR BACKUP; FLUSH TABLES WITH READ LOCK")
 
 
-@scenario(moves=2, servers=BOTH, longest=30)
+@scenario(moves=2, servers=BOTH, longest=4)
 def a_forgotten_lock_where_the_writer_shall_go(scene):
     """A backup script died and left its lock on the other master, when the writer's server is lost: that one takes over with all
     that was acknowledged, and does not wait for the script."""
@@ -78,7 +78,7 @@ def a_forgotten_lock_where_the_writer_shall_go(scene):
                 scene.lab("mysqld", writer, "start")
 
 
-@scenario(moves=range(0, 4), servers=BOTH, longest=30)
+@scenario(moves=3, servers=BOTH, longest=19)
 def a_move_away_from_locks(scene):
     """Locks that somebody holds on the writer when it is asked to move: the move is refused, or done in bounded time."""
     for lock in ("LOCK TABLES app.locked WRITE", "LOCK TABLES app.locked READ", stages(scene)):

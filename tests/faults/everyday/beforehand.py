@@ -28,7 +28,7 @@ def has_metric(scene, sample):
     scene.wait_for(f"the metric {sample}", lambda: re.search(sample, scene.run_on("slave1", "mmm_metrics")), 45)
 
 
-@scenario(moves=1, servers=BOTH, longest=15)
+@scenario(moves=1, servers=BOTH, longest=3)
 def the_replication_password_expires(scene):
     """The links that stand notice nothing. why, plan and the metrics name the account, and no switchover goes there. A password that
     will expire is named with its date."""
@@ -50,7 +50,8 @@ def the_replication_password_expires(scene):
     scene.why_is_silent_on("the password of")
 
 
-@scenario(moves=1, servers=(MARIADB,), lab=(*LOSSLESS, "--nodes", "M1,M2,M3,slave1", "--masters", "M1,M2,M3"), longest=15)
+@scenario(moves=1, servers=(MARIADB,), lab=(*LOSSLESS, "--nodes", "M1,M2,M3,slave1", "--masters", "M1,M2,M3"),
+          longest=4)
 def the_master_that_takes_logins_is_chosen(scene):
     """Of two candidates the better one has a locked replication account. The other one takes over."""
     writer = scene.writer()
@@ -64,7 +65,7 @@ def the_master_that_takes_logins_is_chosen(scene):
     scene.wait_back(writer)
 
 
-@scenario(moves=0, servers=(MARIADB,), longest=5)
+@scenario(moves=0, servers=(MARIADB,), longest=3)
 def a_wrong_password_locks_no_account(scene):
     """The slave's replication account has another password, and four wrong ones would lock it. Each master tries once, and again
     when the account has changed."""
@@ -85,7 +86,7 @@ def tries_no_more(scene, node):
     scene.stays(45, "no further login with the wrong password", lambda: denied() == count)
 
 
-@scenario(moves=0, servers=(MARIADB,), longest=5)
+@scenario(moves=0, servers=(MARIADB,), longest=3)
 def a_wrong_password_of_the_agent_is_not_repeated(scene):
     """The agent's account on the other master has another password for the other hosts. No check of theirs repeats its login."""
     accounts = [f"mmm_agent@'{scene.address(node)}'" for node in (scene.writer_, "slave1")]
@@ -97,7 +98,7 @@ def a_wrong_password_of_the_agent_is_not_repeated(scene):
     scene.why_is_silent_on("login to")
 
 
-@scenario(moves=0, servers=(MARIADB,), longest=5)
+@scenario(moves=0, servers=(MARIADB,), longest=3)
 def a_firewall_drops_new_connections(scene):
     """Only new connections from the slave to the other master are dropped."""
     scene.shell(scene.other, "nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; }; "
@@ -107,7 +108,7 @@ def a_firewall_drops_new_connections(scene):
     scene.why_is_silent_on("login to")
 
 
-@scenario(moves=1, servers=BOTH, longest=90)
+@scenario(moves=1, servers=BOTH, longest=31)
 def the_other_master_skips_errors(scene):
     """Its applier leaves out an acknowledged UPDATE of a row that it lacks. why names the setting, and when the writer's server dies
     the other master does not take over with the wrong rows."""
@@ -128,7 +129,7 @@ def the_other_master_skips_errors(scene):
     scene.move_to(scene.other)
 
 
-@scenario(moves=0, servers=BOTH, longest=5)
+@scenario(moves=0, servers=BOTH, longest=3)
 def a_statement_with_a_password_fails_on_the_slave(scene):
     """The server's error quotes the statement. The error's number leaves the host, and the password does not."""
     only_on(scene, "slave1", "CREATE USER shop@'%'")
@@ -142,7 +143,7 @@ def a_statement_with_a_password_fails_on_the_slave(scene):
     scene.sql(scene.writer_, "DROP USER shop@'%'")
 
 
-@scenario(moves=1, servers=(MYSQL,), longest=15, spoils=True)
+@scenario(moves=1, servers=(MYSQL,), longest=4, spoils=True)
 def a_change_of_passwords_is_refused(scene):
     """The policy takes the agent's new password, and not that of replication. Both old ones still count."""
     only_on(scene, scene.other, "INSTALL COMPONENT 'file://component_validate_password'")

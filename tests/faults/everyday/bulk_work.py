@@ -4,7 +4,7 @@
 from support.lab_cluster import PROGRAM
 
 from faults.everyday.schema_changes import same_everywhere
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, Either, scenario
 
 BULK = "CREATE TABLE app.bulk (id INT AUTO_INCREMENT PRIMARY KEY, v CHAR(100)) ENGINE=InnoDB"
 FILE = "/run/import.sql"
@@ -26,7 +26,7 @@ def importing(scene, node):
         node, "SELECT COALESCE(MAX(trx_rows_modified), 0) FROM information_schema.INNODB_TRX")) > 10000)
 
 
-@scenario(moves=range(1, 5), servers=BOTH, longest=60)
+@scenario(moves=Either(1, 3, "a move is refused while the candidate is far behind"), servers=BOTH, longest=7)
 def a_big_import(scene):
     """A dump of 200000 rows is read in as one transaction: to its end, with a move right behind it; while the writer is asked to
     move; while the writer's server dies. It is there whole or not at all, and the same on all hosts."""
@@ -53,7 +53,7 @@ def a_big_import(scene):
     scene.sql(scene.writer(), "DROP TABLE app.bulk")
 
 
-@scenario(moves=range(2, 4), servers=BOTH, longest=20)
+@scenario(moves=2, servers=BOTH, longest=4)
 def a_prepared_transaction_is_left_behind(scene):
     """An application server died between XA PREPARE and XA COMMIT: the transaction outlasts a move and the death of the writer's
     server, and can be committed by hand then."""

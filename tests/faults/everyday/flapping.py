@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Servers that die more often than flap_count allows."""
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, FIRST_READY, Either, scenario
 
 
-@scenario(moves=range(1, 9), servers=BOTH, longest=30, flaps=True)
+@scenario(moves=Either(1, 8, FIRST_READY), servers=BOTH, longest=30, flaps=True)
 def a_query_that_kills_the_server(scene):
     """An application sends a query that kills whichever server it gets to, eight times: both masters flap, and there is a
     writer again each time."""

@@ -53,7 +53,7 @@ def try_habit(scene, **settings):
         switch_and_fail_over(scene, ", ".join(settings))
 
 
-@scenario(moves=2, servers=(MARIADB,), longest=15)
+@scenario(moves=2, servers=(MARIADB,), longest=3)
 def autocommit_is_off(scene):
     """An application's vendor demands autocommit=0. The agent leaves no transaction open."""
     with on_all_hosts(scene, autocommit=0):
@@ -65,13 +65,13 @@ def autocommit_is_off(scene):
                                "t.trx_mysql_thread_id WHERE p.user LIKE 'mmm%' AND t.trx_started < CONVERT_TZ(NOW(), @@time_zone, 'SYSTEM') - INTERVAL 5 SECOND") == "0", node
 
 
-@scenario(moves=2, servers=BOTH, longest=15)
+@scenario(moves=2, servers=BOTH, longest=4)
 def sql_is_ansi(scene):
     """Double quotes are for names, and a backslash escapes nothing."""
     try_habit(scene, sql_mode="ANSI,NO_BACKSLASH_ESCAPES")
 
 
-@scenario(moves=2, servers=(MARIADB,), longest=15)
+@scenario(moves=2, servers=(MARIADB,), longest=4)
 def sql_is_oracles(scene):
     """sql_mode=ORACLE has another grammar, and an empty string is NULL."""
     try_habit(scene, sql_mode="ORACLE,EMPTY_STRING_IS_NULL")
@@ -85,13 +85,13 @@ def statements_and_waits_are_limited(scene):
     try_habit(scene, sql_select_limit=2, sql_safe_updates=1, wait_timeout=2, lock_wait_timeout=1, **limit)
 
 
-@scenario(moves=2, servers=BOTH, longest=15)
+@scenario(moves=2, servers=BOTH, longest=3)
 def transactions_are_serializable_and_chained(scene):
     """Each read takes locks, and each COMMIT begins the next transaction."""
     try_habit(scene, completion_type="CHAIN", **{"tx_isolation" if scene.is_mariadb else "transaction_isolation": "SERIALIZABLE"})
 
 
-@scenario(moves=2, servers=BOTH, longest=15)
+@scenario(moves=2, servers=BOTH, longest=4)
 def replication_is_compressed(scene):
     """Minimal row images in compressed events, and slave_compressed_protocol beside semi-synchronous replication."""
     compressed = {"log_bin_compress": 1, "log_bin_compress_min_len": 10} if scene.is_mariadb else {"binlog_transaction_compression": 1}

@@ -6,7 +6,7 @@ import contextlib
 from faults.scenario import BOTH, scenario
 
 
-@scenario(longest=4, servers=BOTH)
+@scenario(longest=3, servers=BOTH)
 def a_new_kernel_on_each_replica(scene):
     """The slave, then the other master, leaves the cluster in good order and boots, in the midst of writes."""
     for node in ("slave1", scene.other):
@@ -30,7 +30,7 @@ def full(scene, node, folder):
         scene.shell(node, f"rm -f {folder}/filler; mount -o remount,size={usual} $(findmnt -n -o TARGET -T {folder})")
 
 
-@scenario(moves=range(0, 2), longest=20, servers=BOTH)
+@scenario(moves=1, longest=8, servers=BOTH)
 def run_is_full(scene):
     """/run, where sockets, temporary tables and the agent's notes are, is full on each host in turn; then on all, and the writer's
     server dies."""

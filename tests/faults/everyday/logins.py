@@ -36,7 +36,7 @@ def refused(scene, node):
         raise LabError(f"the move was not refused: {told}")
 
 
-@scenario(servers=BOTH, longest=40)
+@scenario(servers=BOTH, longest=27)
 def the_next_writer_has_an_old_password(scene):
     """The agent of the other master has an old password: every command says so, a move is refused before anything is
     closed; and when the writer's server dies, that one comes back as writer."""
@@ -88,7 +88,7 @@ def the_agents_account_is_locked(scene):
     let_in(scene, scene.writer_)
 
 
-@scenario(servers=BOTH, longest=100)
+@scenario(servers=BOTH, longest=37)
 def the_way_out_that_a_refusal_names(scene):
     """The slave turns the agents of the others away, and the writer's server dies: nobody can prove that nothing is lost.
     mmm_control promote --accept-loss, as the refusal says, gives the writer back."""

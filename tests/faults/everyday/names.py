@@ -29,7 +29,7 @@ def a_slave_does_not_know_the_masters(scene):
         scene.writes_go_on()
 
 
-@scenario(lab=BY_NAME, moves=1, servers=BOTH, longest=10)
+@scenario(lab=BY_NAME, moves=1, servers=BOTH, longest=3)
 def the_next_writer_does_not_know_the_others(scene):
     """The other master's /etc/hosts is wrong when the writer's server is killed: it takes over all the same."""
     with wrong_names(scene, scene.other):

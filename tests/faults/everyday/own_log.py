@@ -27,7 +27,7 @@ def follows_on(scene, node):
                    lambda: int(scene.sql(node, "SELECT COUNT(*) FROM app.writes")) >= count)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=10)
 def maintenance_on_the_other_master_then_the_writer_dies(scene):
     """FLUSH, ANALYZE, OPTIMIZE on the closed master under writes: it goes on replicating. Then the writer's server is killed:
     there is a writer again, and everybody comes back."""
@@ -39,7 +39,7 @@ def maintenance_on_the_other_master_then_the_writer_dies(scene):
         scene.wait_back(node)
 
 
-@scenario(moves=0, lab=AVAILABLE, longest=4)
+@scenario(moves=0, lab=AVAILABLE, longest=3)
 def rows_of_the_other_master_reach_the_writer_late(scene):
     """An administrator writes on the other master, and the writer cannot apply that yet: a backup there locks the table. They
     are on their way, so nobody is kept apart for them."""
@@ -71,7 +71,7 @@ def maintenance_on_the_slave_then_a_move(scene):
     scene.wait_back("slave1")
 
 
-@scenario(moves=1, lab=MIXED, longest=10)
+@scenario(moves=1, lab=MIXED, longest=3)
 def a_report_with_a_temporary_table_on_each_replica(scene):
     """With binlog_format=MIXED a report's temporary table stands in the log of the replica that it runs on."""
     for node in (scene.other, "slave1"):
@@ -83,7 +83,7 @@ def a_report_with_a_temporary_table_on_each_replica(scene):
         scene.wait_back(node)
 
 
-@scenario(servers=BOTH, lab=AVAILABLE, longest=4)
+@scenario(servers=BOTH, lab=AVAILABLE, longest=3)
 def a_restart_leaves_the_writers_memory_tables_alone(scene):
     """The other master and the slave are restarted, and somebody looks at a MEMORY table there: the writer's copy keeps its
     rows, and both go on replicating."""

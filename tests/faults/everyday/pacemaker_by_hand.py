@@ -21,7 +21,7 @@ def cleanup_and_refresh(scene):
             pcs(scene, "resource", *words)
 
 
-@scenario(moves=range(2, 7), longest=10, servers=BOTH)
+@scenario(moves=3, longest=5, servers=BOTH)
 def roles_moved_by_pcs(scene):
     """pcs resource move and ban of the promoted role and of the writer's address, in place of mmm_control move_role."""
     for words, then in (("move mysql-clone {other} --promoted", "clear mysql-clone"), ("ban mysql-clone {writer} --promoted", "clear mysql-clone"),
@@ -34,7 +34,7 @@ def roles_moved_by_pcs(scene):
             pcs(scene, "resource", then)
 
 
-@scenario(moves=range(0, 3), longest=30, restarts=1)
+@scenario(longest=27, restarts=1)
 def resources_restarted_and_switched_off(scene):
     """The addresses restarted, switched off and on, and unmanaged, by pcs."""
     for words in ("restart reader-clone", "restart writer"):
@@ -68,7 +68,7 @@ def start_when_stopped(scene):
         in_background(scene, node, "PCMK_logfacility=none exec pacemakerd -f")
 
 
-@scenario(moves=range(0, 2), longest=60)
+@scenario(longest=60)
 def the_cluster_is_switched_off_for_the_night(scene):
     """pcs cluster stop --all, and start --all: a writer again, with everything."""
     sign = pathlib.Path(scene.folder, "stop")
@@ -79,7 +79,7 @@ def the_cluster_is_switched_off_for_the_night(scene):
         start_when_stopped(scene)
 
 
-@scenario(moves=range(0, 2), longest=60)
+@scenario(longest=60)
 def the_cluster_is_switched_off_during_a_demotion(scene):
     """pcs cluster stop --all reaches the writer's host first, and the others while a lock holds up its demotion: the writer's
     address is stopped although nobody is promoted any more, and Pacemaker ends everywhere."""

@@ -17,7 +17,7 @@ def stays_the_writer(scene):
     scene.writes_go_on()
 
 
-@scenario(servers=BOTH, longest=40)
+@scenario(servers=BOTH, longest=25)
 def a_server_that_listens_to_itself_only(scene):
     """bind-address=127.0.0.1 on the other master, and its server is restarted: it does not become the writer."""
     scene.shell(scene.other, f"cp {MY_CNF} {MY_CNF}.right; printf '[mysqld]\\nbind-address=127.0.0.1\\n' >>{MY_CNF}")
@@ -28,7 +28,7 @@ def a_server_that_listens_to_itself_only(scene):
     scene.kill(scene.other)
 
 
-@scenario(servers=BOTH, longest=40)
+@scenario(servers=BOTH, longest=24)
 def a_packet_filter_before_the_server(scene):
     """A packet filter on the other master's host lets nobody to its server: it does not become the writer."""
     scene.shell(scene.other, "nft add table inet filter_in; nft add chain inet filter_in in '{ type filter hook input priority 0 ; }'; "

@@ -33,7 +33,7 @@ def both_are_back(scene):
         compare_after_ring_writes(scene)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=30, two_by_hand=True, quarantines=True)
+@scenario(servers=BOTH, longest=26, two_by_hand=True, quarantines=True)
 def kill_the_writer_while_the_other_master_is_written_to(scene):
     """The other master was opened by hand and written to when the writer's server dies: nothing that clients of the
     writer were told is lost, and writes are back when its server is, at the latest."""
@@ -42,8 +42,8 @@ def kill_the_writer_while_the_other_master_is_written_to(scene):
     both_are_back(scene)
 
 
-@scenario(moves=range(0, 3), servers=BOTH, longest=90, two_by_hand=True,
-          stops_writes="the other master has rows of its own", quarantines=True)
+@scenario(servers=BOTH, longest=90, two_by_hand=True, stops_writes="the other master has rows of its own",
+          quarantines=True)
 def lose_the_writer_while_the_other_master_is_written_to(scene):
     """The same, and the writer's server stays away for a while: the other master takes over with everything that
     clients were told, or not at all, however often the cluster tries."""

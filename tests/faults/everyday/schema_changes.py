@@ -30,7 +30,7 @@ def same_everywhere(scene, *tables):
                            lambda node=node, table=table, wanted=wanted: scene.sql(node, f"CHECKSUM TABLE {table}") == wanted)
 
 
-@scenario(moves=1, longest=10)
+@scenario(moves=1, longest=3)
 def pt_online_schema_change(scene):
     """The table that clients write to is changed by pt-online-schema-change, with its triggers and renames; then again, and the
     writer is moved meanwhile: the tool is told, and nothing that clients wrote is missing."""
@@ -76,7 +76,7 @@ def cut_over(scene, writer):
                 scene.wait_for("the new table", lambda: scene.sql(writer, "SHOW TABLES FROM app LIKE '_orders_gho'") == "")
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=15)
+@scenario(moves=2, servers=BOTH, longest=4)
 def what_gh_ost_does(scene):
     """A program reads the binary log as a replica would, on the other master or on the writer, while a table is changed and
     swapped as gh-ost does it, while the writer moves, and while its server dies: the cluster does not take it for a replica."""
@@ -117,7 +117,7 @@ CHANGES = (
     "TRUNCATE TABLE app.january")
 
 
-@scenario(moves=2, servers=BOTH, longest=10)
+@scenario(moves=2, servers=BOTH, longest=3)
 def tables_of_every_kind_at_a_move(scene):
     """Foreign keys, triggers, exchanged partitions, views, indexes made in place, a session with a temporary table: before a
     move, after it, and after the next one; all servers have the same."""
@@ -134,7 +134,7 @@ def tables_of_every_kind_at_a_move(scene):
     scene.sql(scene.writer(), "DROP VIEW app.both_sides; DROP TABLE app.child, app.parent, app.audit, app.months, app.january")
 
 
-@scenario(servers=BOTH, longest=4)
+@scenario(servers=BOTH, longest=3)
 def a_change_of_the_busy_table(scene):
     """ALTER TABLE of the table that clients write to: in place, then by a copy, which keeps writers out for a while."""
     for how in ("ADD COLUMN plain INT, ALGORITHM=INSTANT", "ADD INDEX (plain), ALGORITHM=INPLACE, LOCK=NONE",

@@ -15,7 +15,7 @@ def asking(scene, node, what, pause=0.05):
     return scene.beside(PROGRAM, "exec", node, "--", "sh", "-c", f"while :; do mysql -e '{what}' >/dev/null 2>&1; sleep {pause}; done")
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=15)
+@scenario(moves=2, servers=BOTH, longest=5)
 def monitoring_agents(scene):
     """Exporters and health checks ask all servers all the time, as the writer moves and as its server dies."""
     status = "SHOW SLAVE STATUS" if scene.is_mariadb else "SHOW REPLICA STATUS"
@@ -42,7 +42,7 @@ def kill_sessions(scene, node, which, word="KILL"):
     return killed
 
 
-@scenario(servers=BOTH, longest=10)
+@scenario(servers=BOTH, longest=4)
 def somebody_kills_sessions(scene):
     """Somebody kills the agent's sessions, those that send the binary log to the replicas, the threads of a replica, and then all
     there are: nothing moves. To kill a replica's threads is to say STOP REPLICA: START REPLICA is the way back."""
@@ -65,7 +65,7 @@ def somebody_kills_sessions(scene):
 PROBED = (*LOSSLESS, "--my-cnf", "skip-name-resolve=0", "--my-cnf", "max_connect_errors=10")
 
 
-@scenario(moves=1, lab=PROBED, servers=BOTH, longest=10)
+@scenario(moves=1, lab=PROBED, servers=BOTH, longest=3)
 def port_probes(scene):
     """A check on each host connects to the others' servers and hangs up at once, as load balancers and Nagios do: with
     max_connect_errors a server then turns away everybody from that host."""

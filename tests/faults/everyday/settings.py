@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Settings that somebody changes in a running server, and that the cluster relies on."""
-from faults.scenario import BOTH, MARIADB, MYSQL, scenario
+from faults.scenario import BOTH, FIRST_READY, MARIADB, MYSQL, Either, scenario
 
 
 def switch(scene, node, **settings):
@@ -12,7 +12,7 @@ def switch(scene, node, **settings):
     return before
 
 
-@scenario(moves=1, servers=BOTH, longest=15)
+@scenario(moves=1, servers=BOTH, longest=4)
 def settings_for_speed(scene):
     """Somebody makes an import faster on the writer and forgets to take that back: sync_binlog, the flush of each commit, the
     format of the log, strict GTIDs. Its server dies after that."""
@@ -30,7 +30,7 @@ def settings_for_speed(scene):
         switch(scene, node, **{name: f"'{value}'" if not value.isdigit() else value for name, value in before[node].items()})
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=40)
+@scenario(moves=1, servers=BOTH, longest=16)
 def semi_synchronous_replication_is_switched_off(scene):
     """Somebody switches it off on the writer because "it is slow", or on the replicas: it is on again, or writes go on, and the
     writer's server may die then."""
@@ -52,7 +52,7 @@ def semi_synchronous_replication_is_switched_off(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=range(0, 2), servers=BOTH, longest=30)
+@scenario(moves=1, servers=BOTH, longest=10)
 def the_writer_is_closed_by_hand(scene):
     """A tool sets read_only=1 on the writer, and forgets to take it back."""
     with scene.work("read_only=1 on the writer"):
@@ -60,7 +60,7 @@ def the_writer_is_closed_by_hand(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=range(0, 2), servers=(MYSQL,), longest=30)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=(MYSQL,), longest=3)
 def a_server_in_offline_mode(scene):
     """offline_mode keeps applications out of the other master, for maintenance; the writer's server dies meanwhile: clients can
     write again, wherever that is."""
@@ -71,7 +71,7 @@ def a_server_in_offline_mode(scene):
         scene.sql(scene.other, "SET GLOBAL offline_mode = OFF")
 
 
-@scenario(moves=0, servers=(MARIADB,), longest=4)
+@scenario(moves=0, servers=(MARIADB,), longest=3)
 def replicas_get_new_settings(scene):
     """Parallel threads, a filter for a scratch database: set as manuals say, with the replica stopped for it."""
     for node in (scene.other, "slave1"):

@@ -21,7 +21,7 @@ def holds(scene, node):
     return scene.sql(node, "SHOW GLOBAL VARIABLES WHERE Variable_name RLIKE '^binlog_(group_)?commit_|^(tx|transaction)_read_only'")
 
 
-@scenario(moves=2, lab=LARGE, servers=BOTH, longest=10)
+@scenario(moves=2, lab=LARGE, servers=BOTH, longest=4)
 def moves_with_thousands_of_sessions(scene):
     """2000 sessions have been idle for a while at one move, and are new at the next: each time none stays on the former writer."""
     for former, host, idle_seconds in ((scene.writer_, scene.other, 3), (scene.other, scene.writer_, 0)):
@@ -32,7 +32,7 @@ def moves_with_thousands_of_sessions(scene):
         scene.wait("settled")
 
 
-@scenario(moves=1, lab=LARGE, servers=BOTH, longest=10, quick=True)
+@scenario(moves=1, lab=LARGE, servers=BOTH, longest=4, quick=True)
 def open_transactions_at_a_move(scene):
     """32 clients are in transactions of 0.3 s: they commit, and the former writer has the site's settings afterwards."""
     before = holds(scene, scene.writer_)
@@ -44,7 +44,7 @@ def open_transactions_at_a_move(scene):
     assert holds(scene, scene.writer_) == before
 
 
-@scenario(moves=1, lab=LARGE, servers=("mariadb-10.5", "mariadb-11.8", "mysql-5.7", "mysql-8.4"), longest=10)
+@scenario(moves=1, lab=LARGE, servers=("mariadb-10.5", "mariadb-11.8", "mysql-5.7", "mysql-8.4"), longest=4)
 def open_transactions_on_other_series(scene):
     """Transactions of 0.3 s commit at a move on older and newer servers, too."""
     open_transactions_at_a_move(scene)
@@ -56,7 +56,7 @@ def delete_slowly(scene, writer, other):
               f"SET binlog_format=STATEMENT; DELETE FROM app.nokey WHERE a > SLEEP(IF(@@hostname = '{other}', 20, 0))")
 
 
-@scenario(moves=2, lab=LARGE, servers=BOTH, longest=30)
+@scenario(moves=2, lab=LARGE, servers=BOTH, longest=18)
 def moves_behind_a_slow_statement(scene):
     """The other master is at a slow DELETE. `plan` names it; a move that cannot wait leaves the writer untouched; one that can,
     and `pcs node standby`, close the writer once, when the candidate is through."""
@@ -86,7 +86,7 @@ def moves_behind_a_slow_statement(scene):
     scene.wait_back(other)
 
 
-@scenario(moves=1, lab=LARGE, servers=BOTH, longest=30)
+@scenario(moves=1, lab=LARGE, servers=BOTH, longest=21)
 def a_crash_with_a_large_log(scene):
     """The writer dies with a log of 100 MB and commits that nobody has, and its archive has room for 30 MB. The host comes back by
     itself, the agent stays below 32 MB, and mysqlbinlog finds the commits in the copy. An old copy expires."""
@@ -110,7 +110,7 @@ def a_crash_with_a_large_log(scene):
     scene.shell(writer, f"rm /run/read; umount {archive}")
 
 
-@scenario(lab=LARGE, servers=BOTH, longest=10)
+@scenario(lab=LARGE, servers=BOTH, longest=3)
 def a_reader_address_leaves(scene):
     """The slave is set offline under readers: none of them hangs, and no session stays whose lock would stop the applier."""
     address = scene.readers_of("slave1")[0].removeprefix("reader(").removesuffix(")")

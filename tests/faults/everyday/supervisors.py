@@ -20,7 +20,7 @@ def supervised(scene, node):
     return scene.beside(PROGRAM, "exec", node, "--", "bash", "-c", AGAIN)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=20)
+@scenario(moves=1, servers=BOTH, longest=5, restarts=2)
 def a_supervisor_starts_the_killed_server_again(scene):
     """The writer's server is killed, and somebody outside the cluster starts it again at once, before the cluster has
     stopped it: the other master takes over as ever, and the cluster gets its server back."""

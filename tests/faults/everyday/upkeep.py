@@ -7,7 +7,7 @@ from faults.scenario import BOTH, MARIADB, scenario
 ALL = "--all-databases"
 
 
-@scenario(servers=BOTH, longest=4)
+@scenario(servers=BOTH, longest=3)
 def logs_are_rotated(scene):
     """What cron does with logs: Debian's logrotate rules, FLUSH LOGS, PURGE on the writer, a short expiry."""
     expire = "binlog_expire_logs_seconds"
@@ -28,7 +28,7 @@ def logs_are_rotated(scene):
             scene.sql(node, f"SET GLOBAL {expire} = {before[node]}")
 
 
-@scenario(servers=(MARIADB,), longest=10)
+@scenario(servers=(MARIADB,), longest=3)
 def tables_are_checked_and_upgraded(scene):
     """mariadb-upgrade and mariadb-check on each host, the replicas first, as after an upgrade and as cron does it."""
     for node in ("slave1", scene.other, scene.writer_):
@@ -41,7 +41,7 @@ def tables_are_checked_and_upgraded(scene):
             follows_on(scene, node)
 
 
-@scenario(moves=1, servers=BOTH, longest=10)
+@scenario(moves=1, servers=BOTH, longest=3)
 def time_zones_on_each_host(scene):
     """mysql_tzinfo_to_sql | mysql on each host, as installation guides say: on a replica it writes to tables of the system."""
     tool = "mysql_tzinfo_to_sql" if not scene.is_mariadb else "mariadb-tzinfo-to-sql"
@@ -53,7 +53,7 @@ def time_zones_on_each_host(scene):
         scene.move_to(scene.other)
 
 
-@scenario(moves=range(1, 3), servers=BOTH, longest=20, restarts=4)
+@scenario(moves=1, servers=BOTH, longest=5, restarts=4)
 def shutdown_typed_by_hand(scene):
     """SHUTDOWN in a session, mysqladmin shutdown: the cluster starts the server again, and another writer is there meanwhile."""
     for node in ("slave1", scene.other, scene.writer_):

@@ -28,7 +28,7 @@ def standby(scene, node):
     set_standby(scene, node, on=False)
 
 
-@scenario(servers=(MYSQL,), longest=10, moves=2)
+@scenario(servers=(MYSQL,), longest=4, moves=2)
 def mysql_upgrades_its_tables(scene):
     """upgrade=FORCE, as MySQL does by itself with a new version, host by host, the writer last."""
     for node in ("slave1", scene.other, scene.writer_):
@@ -53,7 +53,7 @@ mysqld --user=mysql --init-file=/var/lib/mysql-files/init --skip-networking --so
 """
 
 
-@scenario(servers=(MYSQL,), longest=10, moves=2, spoils=True)
+@scenario(servers=(MYSQL,), longest=3, moves=2, spoils=True)
 def ubuntus_package_sets_up_its_accounts(scene):
     """Ubuntu's package starts a server at each upgrade, and logs statements about root and debian-sys-maint in it. Both masters go
     through that, are not quarantined, and become the writer afterwards."""
@@ -112,13 +112,13 @@ def upgrade_cluster(scene, series, frozen=None):
         assert "returned 0 (" in told and "WARNING" not in told, told
 
 
-@scenario(servers=("mariadb-10.5", MARIADB, MYSQL), longest=10, moves=1, spoils=True)
+@scenario(servers=("mariadb-10.5", MARIADB, MYSQL), longest=4, moves=1, spoils=True)
 def a_new_release_host_by_host(scene):
     """The next series, as docs/runbooks.md says: MariaDB 10.5 to 10.11, 10.11 to 11.8, MySQL 8.0 to 8.4."""
     upgrade_cluster(scene, *LATER_SERIES[scene.server])
 
 
-@scenario(servers=("mysql-5.7",), longest=10, moves=2, spoils=True)
+@scenario(servers=("mysql-5.7",), longest=3, moves=2, spoils=True)
 def two_new_releases_host_by_host(scene):
     """MySQL 5.7 to 8.0, and on to 8.4 with the accounts of 5.7. The slave's server hangs at its first stop. In the end a host can be cloned."""
     # Without maintenance mode the cluster would restart the frozen server before a slow pcs has ordered the standby.
@@ -149,7 +149,7 @@ def packages():
         shutil.rmtree(folder)
 
 
-@scenario(servers=(MARIADB,), longest=15, moves=range(0, 3))
+@scenario(servers=(MARIADB,), longest=3)
 def unattended_upgrades(scene):
     """The packages of the server are installed again on each host while it serves, as unattended-upgrades does it, with all that
     their scripts do: the servers run on."""
