@@ -11,7 +11,8 @@ from support.lab_cluster import PROGRAM, WRITER_IP
 
 
 def close_port(scene, node, packets=""):
-    reject_in_node(scene, node, ("input", f"iifname != lo tcp dport 3306 {packets} reject with tcp reset"), fault="firewall")
+    reject_in_node(scene, node, ("input", f"iifname != lo tcp dport 3306 {packets} reject with tcp reset"),
+                   fault="firewall")
 
 
 def is_replaced_behind_a_firewall(scene, packets):

@@ -50,7 +50,8 @@ def fixed_plan(path=""):
 def lab_by_lab(jobs):
     def lab_of(job):
         return job[1], job[0].lab_arguments
-    return [job for _, alike in itertools.groupby(sorted(jobs, key=lab_of), lab_of) for job in spoilers_last(list(alike))]
+    labs = itertools.groupby(sorted(jobs, key=lab_of), lab_of)
+    return [job for _, alike in labs for job in spoilers_last(list(alike))]
 
 
 def servers_of(scenario, repeats_mysql=True):

@@ -43,7 +43,8 @@ class PromisedFailover:
             yield
             return
         self.settle()
-        is_promised = node and word in FATAL and time.time() > self._last_fault + APART and self._is_promised(node, word)
+        is_single = node and word in FATAL and time.time() > self._last_fault + APART
+        is_promised = is_single and self._is_promised(node, word)
         yield
         self._promised_at = time.time() if is_promised else None
         self._last_fault = time.time()

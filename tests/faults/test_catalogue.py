@@ -19,7 +19,8 @@ def pytest_generate_tests(metafunc):
     path = metafunc.config.option.fault_plan
     plan = Plan.load(path) if path else fixed_plan(metafunc.config.option.ledger)
     cases = []
-    for number, (_, runs) in enumerate(itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab_arguments))):
+    labs = itertools.groupby(plan.runs, lambda run: (run[1], SCENARIOS[run[0]].lab_arguments))
+    for number, (_, runs) in enumerate(labs):
         lab = pytest.mark.lab(f"faults-{number}", most=plan.in_one_lab)
         cases += [pytest.param(plan, SCENARIOS[name], server, seed, marks=lab,
                                id=f"{name}.{server}.{seed}" if path or name == RANDOM.name else f"{name}.{server}")

@@ -17,7 +17,7 @@ SANITIZED_CHECKS = ("tests/build --checks asan",)
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
                    "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
 COMPILE_SECONDS = 3 * 3600
-RELEASE_LANES = 5  # labs at once in the list "all", on two cores
+RELEASE_LANES = 3  # labs at once in the list "all"; three fill two cores, and five miss their time limits
 SANITIZED_LANES = 3  # at most, because these programs need several times the processor time
 
 # One test of each part of the product, as it is installed, through a real cluster.

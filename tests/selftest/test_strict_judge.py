@@ -85,7 +85,8 @@ def test_a_quarantine_needs_something_that_the_writer_lacks(gtids, rows, broken)
     assert numbers(evidence.check_quarantine(cluster, "A", "B")) == broken
 
 
-@pytest.mark.parametrize("code, verdict", [("quarantine", "AWAITING_RECOVERY"), ("recovery", None), ("kept_out 1", None)])
+@pytest.mark.parametrize("code, verdict",
+                         [("quarantine", "AWAITING_RECOVERY"), ("recovery", None), ("kept_out 1", None)])
 def test_a_verdict_goes_by_the_code_of_the_reason(code, verdict):
     assert verdict_of({"mmm-state-mysql": "AWAITING_RECOVERY", "mmm-why-mysql": code}) == verdict
 
