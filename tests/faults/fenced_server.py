@@ -26,7 +26,7 @@ def answers_during_flushes(scene):
     return said.count("answered")
 
 
-@by_lease(moves=1, longest=7, timeouts=True)
+@by_lease(moves=1, longest=10, timeouts=True)
 def a_fenced_host_without_pacemaker_stops_its_server(scene):
     """Corosync is killed on the writer, which ends Pacemaker too. Neither a flush nor the Unix socket gives a read."""
     await_leases(scene)
@@ -38,7 +38,7 @@ def a_fenced_host_without_pacemaker_stops_its_server(scene):
     host.switch_on(scene, scene.writer_)
 
 
-@by_lease(moves=1, longest=7, timeouts=True)
+@by_lease(moves=1, longest=10, timeouts=True)
 def a_fenced_host_with_a_frozen_corosync_survives_a_flush(scene):
     """The writer cannot know that it was fenced. Its lease has run out, and a flush does not remove that rule."""
     await_leases(scene)

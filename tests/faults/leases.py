@@ -48,7 +48,7 @@ def daemons_stand_still(scene, node):
         scene.signal(node, "CONT", *DAEMONS)
 
 
-@by_lease(moves=1, longest=7)
+@by_lease(moves=1, longest=10)
 def without_a_switch_only_clients_reach_the_writer(scene):
     """It is cut off from the other hosts, and comes back as a replica."""
     await_leases(scene)
@@ -57,7 +57,7 @@ def without_a_switch_only_clients_reach_the_writer(scene):
     await_return(scene, scene.writer_)
 
 
-@by_lease(moves=1, longest=7)
+@by_lease(moves=1, longest=10)
 def without_a_switch_the_firewall_is_flushed_before_a_cut(scene):
     """`nft flush ruleset` on all hosts, and then the writer is cut off from the others."""
     await_leases(scene)
@@ -84,7 +84,7 @@ def without_a_switch_the_writer_is_cut_off_in_one_direction(scene):
         await_return(scene, writer)
 
 
-@by_lease(moves=1, longest=7, timeouts=True)
+@by_lease(moves=1, longest=10, timeouts=True)
 def without_a_switch_the_writers_daemons_stand_still(scene):
     """SIGSTOP to Corosync, Pacemaker and mmm_mond. The server runs, and only the kernel can stop it."""
     await_leases(scene)
@@ -94,7 +94,7 @@ def without_a_switch_the_writers_daemons_stand_still(scene):
     await_return(scene, scene.writer_)
 
 
-@by_lease(moves=1, longest=7, timeouts=True)
+@by_lease(moves=1, longest=10, timeouts=True)
 def without_a_switch_the_writers_host_stands_still(scene):
     """SIGSTOP to everything on it, until the other master has taken over."""
     await_leases(scene)

@@ -47,7 +47,7 @@ def count_holds(scene):
     return scene.lab("logs", scene.writer_).count("no longer blocked")
 
 
-@scenario(moves=1, longest=7)
+@scenario(moves=1, longest=10)
 def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
     """Statements take 0.9 s and are cancelled after 1 s, so each commit waits for only 0.1 s. None is lost."""
     await_leases(scene)

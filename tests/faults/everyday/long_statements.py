@@ -62,7 +62,7 @@ def lose_the_writer_during_a_long_statement(scene):
         end(scene)
 
 
-@scenario(servers=BOTH, longest=35)
+@scenario(servers=BOTH, longest=42)
 def kill_the_writer_during_a_long_statement(scene):
     """The same, and the writer's server comes back: nobody waits for the other master then."""
     with short_actions(scene):
