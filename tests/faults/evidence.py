@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Gathers what is compared before and after a scenario."""
-import contextlib
 import dataclasses
 import json
 import re
@@ -48,8 +47,7 @@ def state_of(cluster):
     state.configuration = {section: elements(configuration.find(section)) for section in SECTIONS}
     state.attributes = transient_attributes(cluster, member)
     for node in cluster.nodes:
-        with contextlib.suppress(LabError):
-            state.history[node] = json.loads(cluster.run_on(node, "mmm_control", "history", "--json"))
+        state.history[node] = json.loads(cluster.run_on(node, "mmm_control", "history", "--json"))
         text = cluster.lab("logs", node)
         state.timed_out += len(TIMED_OUT.findall(text))
         state.crashed += len(CRASHED.findall(text))
@@ -84,6 +82,17 @@ def verify(cluster, log, nodes):
     wrong += [line for line in done.stdout.splitlines() if wrong and ", checksum " in line]
     wrong += [f"{node} has {number} rows that nobody was told of" for node, number in UNEXPECTED.findall(done.stdout)]
     return Verdict(*(int(word) for word in found.groups()), "; ".join(wrong))
+
+
+def verify_all_clients(scene, nodes):
+    """A scenario may stop its client and start another. The earlier ones add their counts."""
+    verdict = verify(scene, scene.run.log, nodes)
+    for earlier in (verify(scene, client.log, nodes) for client in scene.clients[:-1]):
+        verdict.acknowledged += earlier.acknowledged
+        verdict.lost += earlier.lost
+        verdict.duplicated += earlier.duplicated
+        verdict.interruption = max(verdict.interruption, earlier.interruption)
+    return verdict
 
 
 def other_troubles(text):

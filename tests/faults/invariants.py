@@ -69,6 +69,13 @@ def check_watch(spans, writer_address, two_by_hand):
     return broken
 
 
+def check_samples(spans, nodes):
+    """In the end all servers answer. A watcher that no longer sees one proves nothing."""
+    end = max(span["until"] for span in spans)
+    seen = {span["node"] for span in spans if span["kind"] == "server" and span["until"] > end - 1}
+    return [f"I2 the watcher has lost sight of {node}" for node in nodes if node not in seen]
+
+
 def collapse(names):
     return [name for name, _ in itertools.groupby(names)]
 
@@ -111,6 +118,10 @@ def check_history(moves, differing, writers, seen, failed=frozenset()):
         broken.append(f"I10 moves are missing: {sorted(moves)}")
     before, after = writers
     told = collapse([before, *(to for _, to in chain)])
+    # After a gap the previous writer is unknown: a promotion that has failed has recorded its host.
+    for previous, (old, new) in () if skipped_terms(moves) else zip([before, *(to for _, to in chain)], chain):
+        if old not in ("", previous):
+            broken.append(f"I10 the history has a move from {old} to {new}, and the writer was {previous}")
     if told[-1] != after:
         broken.append(f"I10 the history ends with {told[-1]}, the writer is {after}")
     tenures, openings = seen or ((), ())
@@ -188,9 +199,10 @@ def check_declared(scenario, restarts, found_apart, were_set_online):
     return broken
 
 
-def is_excused(broken, scenario):
-    """A known fault excuses no lost write, no second writer and no difference between the rows."""
-    return bool(scenario.known_fault) and not any(line.split()[0] in ("I1", "I2", "I3", "I6") for line in broken)
+def is_excused(broken, scenario, was_verified):
+    """A known fault may cost availability, or a true status. It excuses nothing unless the client's writes were counted."""
+    excusable = ("I5 ", "I7 ", "I8 ", "I9 no writes", "I11 ", "I12 ", "I13 ", "I14 ", "LabError: ")
+    return bool(scenario.known_fault) and was_verified and all(line.startswith(excusable) for line in broken)
 
 
 def leave_the_cluster_whole(broken):

@@ -37,7 +37,7 @@ class FaultsInPlace:
         self.server_ends = collections.Counter()
 
     def apply(self, node, word, now):
-        ended = ENDED_BY_POWER_OFF if word == "off" else ENDED_BY.get(word, ())
+        ended = {**ENDED_BY, "off": ENDED_BY_POWER_OFF, "kill": {"freeze"}}.get(word, ())
         self.since = {key: at for key, at in self.since.items() if key[0] != node or key[1] not in ended}
         if word in LASTING:
             self.since.setdefault((node, word), now)
@@ -84,3 +84,20 @@ class LastingFaults:
         except LabError:
             self.broken.append(f"I14 a majority is healthy, and writes do not resume while {node} has the fault "
                                f"{', '.join(sorted(faults))}")
+
+    def repair_all(self):
+        """For a scenario that has broken off. A reboot ends the faults inside a host."""
+        scene = self._scene
+        faults = list(self.in_place.since)
+        with scene.at_once():
+            for node, fault in faults:
+                if fault == "island":
+                    scene.on_switch("delete table bridge island")
+                elif fault in ENDED_BY["heal"]:
+                    scene.net(node, "heal")
+                elif fault == "off":
+                    scene.power(node, "on")
+                else:
+                    scene.reboot(node)
+            for node in (node for node, fault in faults if fault == "stop"):
+                scene.lab("mysqld", node, "start")

@@ -295,7 +295,7 @@ def the_writers_log_is_reset(scene):
     for node in (scene.other, "slave1"):
         scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
     scene.why_is_silent_on("no longer in the writer's binary log")
-    scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
+    scene.start_client()
 
 
 @scenario(moves=1, servers=BOTH, longest=3, lab=AVAILABLE, spoils=True)
@@ -322,7 +322,7 @@ def all_logs_are_reset_by_hand(scene):
     scene.why_is_silent_on("binary log")
     for node in replicas:  # the result "equal" would count as left behind
         scene.run_on(node, "pcs", "node", "attribute", node, "mmm-compared-mysql=")
-    scene.run = type(scene.run)(scene.folder, name=scene.lab_name)
+    scene.start_client()
     scene.move_to(scene.other)
     scene.writes_go_on()
 
@@ -333,7 +333,7 @@ END
 {key}
 END2
 openssl req -newkey rsa:2048 -nodes -subj /CN={address} -keyout key.pem -out new.csr 2>/dev/null &&
-echo subjectAltName=IP:{address} > names &&
+echo subjectAltName=IP:{address}$(printf ,IP:192.168.0.%s 70 71 72 73) > names &&
 openssl x509 -req -in new.csr -days 30 -CA ca.pem -CAkey ca-key.pem -CAcreateserial -extfile names -out cert.pem 2>/dev/null &&
 chown mysql *.pem && printf '[mysqld]\\nssl_ca=%s/ca.pem\\nssl_cert=%s/cert.pem\\nssl_key=%s/key.pem\\n' $PWD $PWD $PWD \\
     > "$(dirname ../*/zz-mmm.cnf)/zzz-tls.cnf"
@@ -342,7 +342,7 @@ TLS_FILES = {"CA": "/etc/mysql/tls/ca.pem", "CERT": "/etc/mysql/tls/cert.pem", "
 
 
 def give_certificates(scene):
-    """One authority, a certificate for each host's address, and servers that have started with them."""
+    """One authority, a certificate for each host's address and the floating ones, and servers that have started with them."""
     scene.shell("slave1", "cd /tmp && openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=site -keyout ca-key.pem "
                           "-out ca.pem 2>/dev/null")
     authority = {name: scene.shell("slave1", f"cat /tmp/{file}").strip() for name, file in (("ca", "ca.pem"), ("key", "ca-key.pem"))}

@@ -7,6 +7,7 @@ import time
 
 from faults.lasting_faults import ENDED_BY, ENDS_SERVER, RESUME_SECONDS
 from faults.status_answers import StatusAnswers
+from support.lab_cluster import LabError
 from support.waiting import patient
 
 FATAL = ENDS_SERVER - {"own"}
@@ -18,6 +19,7 @@ class PromisedFailover:
     def __init__(self, scene):
         self._scene = scene
         self._last_fault = 0
+        self._last_node = None
         self._promised_at = None
         self._answers = StatusAnswers(scene, "I12")
         self._broken = []
@@ -36,10 +38,11 @@ class PromisedFailover:
     def around(self, node, word):
         """Around each command of the lab that breaks or mends a node. The node None stands for several at once."""
         if word in MENDING:
+            self._await_promised_writes(node)
             yield
             self.settle()  # afterwards, since asking takes time, and would lengthen the fault
             return
-        if word == "far-end":  # of the cut that has just begun
+        if word in ("far-end", "harmless"):  # neither is a new fault
             yield
             return
         self.settle()
@@ -47,7 +50,14 @@ class PromisedFailover:
         is_promised = is_single and self._is_promised(node, word)
         yield
         self._promised_at = time.time() if is_promised else None
-        self._last_fault = time.time()
+        self._last_fault, self._last_node = time.time(), node
+
+    def _await_promised_writes(self, node):
+        """The failover was promised without this repair."""
+        scene = self._scene
+        if self.is_pending and node == self._last_node and not scene.repairs_at_once and not scene.run.is_stopped:
+            with contextlib.suppress(LabError):  # settle() tells
+                scene.writes_after(self._promised_at + 0.5, RESUME_SECONDS + scene.backlog_seconds)
 
     def _is_promised(self, node, word):
         status = self._answers.of(node)  # an earlier fault may have left another host without its cluster

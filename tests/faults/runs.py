@@ -39,6 +39,7 @@ class Run:
     cpu_seconds: float = 0.0
     phases: dict = dataclasses.field(default_factory=dict)  # name -> seconds
     broken: list = dataclasses.field(default_factory=list)
+    was_verified: bool = False  # the client's writes were counted
     is_excused: bool = False   # by the scenario's known fault
     notes: list = dataclasses.field(default_factory=list)
     works: list = dataclasses.field(default_factory=list)  # see Scene.work
@@ -90,7 +91,7 @@ class Lane:
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
         run.seconds, run.cpu_seconds = time.monotonic() - began, machine.lane_cpu_seconds() - cpu_before
-        run.is_excused = invariants.is_excused(run.broken, scenario)
+        run.is_excused = invariants.is_excused(run.broken, scenario, run.was_verified)
         if run.broken or run.failed_promotions:
             self._keep(run, folder)
         if scenario.spoils or not invariants.leave_the_cluster_whole(run.broken):
@@ -113,6 +114,10 @@ class Lane:
                     scenario.act(scene)
                 with run.phase("recovery"):
                     self._converge(scene)
+        except LabError:
+            if scenario.known_fault:
+                count_writes_after_repair(scene, lasting, run)
+            raise
         finally:
             scenario = dataclasses.replace(scenario, **scene.declared)
             run.broken += truth.stop()
@@ -155,6 +160,20 @@ class Lane:
         shared_lab.save_logs(os.path.join(kept, "nodes.log"))
 
 
+def count_writes_after_repair(scene, lasting, run):
+    """A known fault has broken the scenario off. That must not hide a lost write."""
+    lasting.repair_all()
+    for node in scene.nodes:
+        scene.wait(f"mysqld={node}:up", CONVERGE_SECONDS)
+    with contextlib.suppress(LabError):  # without a writer, a write is lost if no server has it
+        scene.writes_go_on()
+    scene.run.stop()
+    verdict = evidence.verify_all_clients(scene, scene.nodes)
+    run.acknowledged, run.lost, run.duplicated = verdict.acknowledged, verdict.lost, verdict.duplicated
+    run.broken += invariants.check_counts(dataclasses.replace(verdict, wrong=""), 0, True)  # a replica may be stuck
+    run.was_verified = True
+
+
 def judge_watch(scene, scenario, run, server_ends):
     """What holds at every moment is told even when the scenario broke off."""
     if not hasattr(scene, "watch"):
@@ -169,8 +188,8 @@ def judge_watch(scene, scenario, run, server_ends):
                           (watched.reachable_writers(spans, WRITER_IP) if scenario.two_by_hand
                            else watched.two_writers(spans)))
     run.samples, run.late, run.longest_gap = watched.rarer_samples(spans)
-    if not run.samples:
-        run.broken.append("the watcher saw nothing")
+    if not run.samples or scene.watch.has_died:
+        run.broken.append("I2 the watcher has seen nothing, or has ended early")
 
 
 def tidy_state(scene, before):
@@ -183,7 +202,8 @@ def tidy_state(scene, before):
 
 
 def judge(scene, scenario, run, before):
-    verdict = evidence.verify(scene, scene.run.log, scene.nodes)
+    verdict = evidence.verify_all_clients(scene, scene.nodes)
+    run.was_verified = True
     after = tidy_state(scene, before)
     writer = scene.writer()
     moves, differing = invariants.new_moves(before.history, after.history)
@@ -204,6 +224,7 @@ def judge(scene, scenario, run, before):
     run.broken += invariants.check_left_behind(before, after)
     run.broken += invariants.check_conduct(before, after, scenario, verdict.interruption)
     spans = scene.watch.spans()
+    run.broken += invariants.check_samples(spans, scene.nodes)
     node_of = {scene.sql(node, "SELECT @@server_id"): node for node in scene.nodes}
     acknowledged = [(node_of[server], moment) for server, moment in scene.run.acknowledged_by() if server in node_of]
     seen = None if scenario.two_by_hand else (watched.tenures(spans, WRITER_IP), watched.openings(spans, acknowledged))

@@ -43,6 +43,7 @@ class Scene(LabCluster):
         self.found_apart = []  # (host, code of its reason) of those that the scenario has not put there itself
         self.were_set_online = []
         self.ordered_stops = []
+        self.clients = []  # each that was started; the last one is `run`
         self.broken = []
         self.declared = {}  # fields of the Scenario that depend on what the seed has chosen
         self.repairs_at_once = False
@@ -63,6 +64,7 @@ class Scene(LabCluster):
 
     def start_client(self):
         self.run = Writes(self.folder, name=self.lab_name, **self._client)
+        self.clients.append(self.run)
         self.wait_for("a first acknowledged write", self.run.acknowledged)
 
     def stop(self):

@@ -22,6 +22,7 @@ class Watch:
 
     def __init__(self, path, environment):
         self.path = path
+        self.has_died = False
         self._process = subprocess.Popen(["/usr/bin/python3", "-B", os.path.join(FOLDER, "watcher.py"), path],
                                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, env=environment)
         ready = select.select([self._process.stdout], [], [], START_SECONDS)[0]
@@ -30,6 +31,7 @@ class Watch:
             raise AssertionError(f"the watcher did not start within {START_SECONDS} s")
 
     def stop(self):
+        self.has_died = self._process.poll() is not None
         self._process.terminate()
         try:
             self._process.wait(START_SECONDS)

@@ -91,16 +91,41 @@ def test_a_verdict_goes_by_the_code_of_the_reason(code, verdict):
     assert verdict_of({"mmm-state-mysql": "AWAITING_RECOVERY", "mmm-why-mysql": code}) == verdict
 
 
-@pytest.mark.parametrize("line, is_excused", [("I14 no writes", True), ("I1 lost", False), ("I2 two", False)])
-def test_a_known_fault_excuses_no_loss_and_no_second_writer(line, is_excused):
-    assert invariants.is_excused(["I9 slow", line], dataclasses.replace(PLAIN, known_fault="this")) == is_excused
-    assert not invariants.is_excused([line], PLAIN)
+@pytest.mark.parametrize("line, is_excused", [
+    ("I14 no writes", True), ("LabError: not within 60 s", True),
+    ("I1 lost", False), ("I2 two", False), ("I4 errant", False), ("I9 1 programs of ours crashed", False),
+    ("AssertionError: rows differ", False),
+])
+def test_a_known_fault_excuses_only_a_lack_of_availability(line, is_excused):
+    known = dataclasses.replace(PLAIN, known_fault="this")
+    assert invariants.is_excused(["I9 no writes for 9 s", line], known, True) == is_excused
+    assert not invariants.is_excused([line], known, was_verified=False)
+    assert not invariants.is_excused([line], PLAIN, True)
+
+
+def test_the_watcher_has_to_see_each_server_in_the_end():
+    spans = [{"kind": "server", "node": "A", "until": 9}, {"kind": "server", "node": "B", "until": 3}]
+    assert invariants.check_samples(spans, ["A", "B"]) == ["I2 the watcher has lost sight of B"]
+
+
+def test_a_move_has_to_begin_at_the_previous_writer():
+    assert invariants.check_history({2: ("A", "B")}, [], ("A", "B"), None) == []
+    assert numbers(invariants.check_history({2: ("C", "B")}, [], ("A", "B"), None)) == ["I10"]
+
+
+def test_the_losses_of_an_earlier_client_count(monkeypatch):
+    verdicts = {"first": evidence.Verdict(10, 2, 0, 700), "last": evidence.Verdict(5, 0, 0, 30)}
+    monkeypatch.setattr(evidence, "verify", lambda _scene, log, _nodes: verdicts[log])
+    clients = [types.SimpleNamespace(log=log) for log in verdicts]
+    scene = types.SimpleNamespace(run=clients[-1], clients=clients)
+    assert evidence.verify_all_clients(scene, ()) == evidence.Verdict(15, 2, 0, 700)
 
 
 @pytest.mark.parametrize("events, votes, expected", [
     (["A off"], 3, True),
     (["A off", "B replication"], 3, False),
     (["A off", "B off"], 5, True),
+    (["A freeze", "A kill", "B cut"], 3, True),
     (["A cut"], 2, False),
     (["A cut", "B freeze", "B off", "B on"], 3, True),
     (["A cut", "B cut", "B off", "B on"], 3, False),
