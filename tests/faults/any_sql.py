@@ -138,10 +138,10 @@ def any_sql_through_moves_and_crashes(scene):
         play(scene, scene.random.choices((switch_over, kill_writer, kill_replica, cut_power), (2, 3, 3, 1), k=5))
 
 
-@scenario(moves=2, servers=BOTH, longest=8)
+@scenario(moves=2, servers=BOTH, longest=8, quarantines=True)
 def any_sql_through_a_move_and_two_kills(scene):
     """The same in short, with nearly all kinds of SQL at once. A kill costs MyISAM tables a clone, and MariaDB's
-    writer can crash by itself at a full-text index."""
+    writer can crash by itself at a full-text index. A writer that dies in DDL or XA can be quarantined."""
     features = [name for name in sql_grammar.features_of(scene.server) if name not in ("myisam", "full_text")]
     with generated_load(scene, features):
         play(scene, (kill_replica, switch_over, kill_writer))

@@ -6,7 +6,7 @@ import time
 
 from faults.configuration_copies import record_of
 from faults.host import switch_on
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, BY_SWITCH, scenario
 from support.waiting import patient
 
 SECONDS_TO_FREE = 10  # from the end of the command
@@ -79,7 +79,7 @@ def available_frees_commits_that_fill_the_server(scene):
     scene.sql(scene.writer_, f"SET GLOBAL max_connections = {limit}")
 
 
-@scenario(servers=BOTH, longest=60)
+@scenario(servers=BOTH, longest=60, lab=BY_SWITCH)
 def available_frees_commits_by_mmm_config(scene):
     """The other master's host is lost, and the writer's packets do not reach the slave, which its server goes on
     counting. durability available in cluster.conf, and mmm_config apply, free the commits."""

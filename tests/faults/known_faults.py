@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Faults of the product by which scenarios are expected to fail. A release may have none."""
 COLD_START = "after a power cut of most hosts, the lease cannot fence one that stays away, and no server starts"
+NETWORK_OUTAGE = "after an outage of the whole network, the lease cannot fence a host that stays cut off"
 DECLINED_FENCING = "status keeps calling the fencing faulty after the lease has declined to fence a cluster member"
 CUT_BETWEEN_HOSTS = "a fenced host that reaches only some members rejoins Corosync, and can stop all writes"
 MEMORY_TABLE = "a MEMORY table that is being written stops the replication of a host whose server has restarted"

@@ -34,7 +34,7 @@ COLUMNS = tuple(field.name for field in dataclasses.fields(Entry))
 
 
 def entry_of(run, server):
-    result = PASSED if not run.broken else KNOWN_FAULT if run.is_excused else FAILED
+    result = PASSED if not run.broken else KNOWN_FAULT if run.excuse else FAILED
     return Entry(run.name, server, run.seed, run.began, result, round(run.seconds), round(run.cpu_seconds),
                  run.acknowledged, run.lost, run.duplicated, run.two_writers, round(run.interruption))
 

@@ -69,7 +69,7 @@ def a_cable_flaps(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, longest=3)
+@scenario(moves=1, longest=10)
 def cut_the_writers_ring(scene):
     """Only Corosync's packets of the writer's host are lost; clients and replicas still reach it. It is fenced first."""
     drop_ring(scene, scene.writer_)

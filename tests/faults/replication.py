@@ -8,7 +8,7 @@ from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.process import SERVERS
 from faults.process import freeze_the_writers_server
-from faults.scenario import AVAILABLE, BOTH, enter_again, scenario
+from faults.scenario import AVAILABLE, BOTH, BY_SWITCH, enter_again, scenario
 
 PLAIN = "CREATE TABLE IF NOT EXISTS app.plain (id INT PRIMARY KEY, v INT)"
 
@@ -31,7 +31,7 @@ def not_logged(scene, node, statement):
     scene.sql(node, change)
 
 
-@scenario(moves=1, servers=BOTH, longest=64, timeouts=True)
+@scenario(moves=1, servers=BOTH, longest=64, timeouts=True, lab=BY_SWITCH)
 def the_only_acknowledging_replica_hangs(scene):
     """The other master receives nothing, the slave that acknowledged hangs, the writer dies: nobody is promoted
     before the slave is asked. Thawed, it gives what it has."""

@@ -40,7 +40,7 @@ class Run:
     phases: dict = dataclasses.field(default_factory=dict)  # name -> seconds
     broken: list = dataclasses.field(default_factory=list)
     was_verified: bool = False  # the client's writes were counted
-    is_excused: bool = False   # by the scenario's known fault
+    excuse: str = ""           # the scenario's known fault, if that explains all that is broken
     notes: list = dataclasses.field(default_factory=list)
     works: list = dataclasses.field(default_factory=list)  # see Scene.work
     acknowledged: int = 0
@@ -79,6 +79,8 @@ class Lane:
         self._has_site = has_site
 
     def run(self, scenario, server, seed):
+        known_fault = dict(scenario.known_fault_by_seed).get(seed, scenario.known_fault)
+        scenario = dataclasses.replace(scenario, known_fault=known_fault)
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
         began, cpu_before = time.monotonic(), machine.lane_cpu_seconds()
@@ -91,7 +93,7 @@ class Lane:
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
         run.seconds, run.cpu_seconds = time.monotonic() - began, machine.lane_cpu_seconds() - cpu_before
-        run.is_excused = invariants.is_excused(run.broken, scenario, run.was_verified)
+        run.excuse = known_fault if invariants.is_excused(run.broken, scenario, run.was_verified) else ""
         if run.broken or run.failed_promotions:
             self._keep(run, folder)
         if scenario.spoils or not invariants.leave_the_cluster_whole(run.broken):
@@ -132,6 +134,7 @@ class Lane:
             judge(scene, scenario, run, before)
             if not scenario.spoils:
                 run.broken += truth.check_recovery()
+                scene.sql(scene.writer(), "DELETE FROM app.writes")  # or each later run would read these rows
 
     @staticmethod
     def _converge(scene):

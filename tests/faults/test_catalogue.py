@@ -41,8 +41,8 @@ def test_scenario(plan, scenario, server, seed):
     print(f"{run.name} {server} seed {seed}: {run.told}", *run.notes, *map(work_text, run.works), sep="\n      ")
     if plan.ledger:
         ledger.add(plan.ledger, ledger.entry_of(run, ledger_name(server)))
-    if run.broken and run.is_excused:
+    if run.broken and run.excuse:
         print(*run.broken, sep="\n")
-        pytest.xfail(scenario.known_fault)
+        pytest.xfail(run.excuse)
     if run.broken:
         pytest.fail("\n".join(run.broken), pytrace=False)

@@ -28,7 +28,7 @@ class TheLedger(unittest.TestCase):
         self.assertEqual(ledger.entry_of(run, "s"), Entry("a", "s", 7, day(1), FAILED, 30, 12, 9, 1, 2, 3, 40))
 
     def test_tells_a_known_fault_from_a_pass_and_a_failure(self):
-        runs = [Run("a", "s", 1, broken=broken, is_excused=True) for broken in ([], ["I14"])]
+        runs = [Run("a", "s", 1, broken=broken, excuse="this") for broken in ([], ["I14"])]
         self.assertEqual([ledger.entry_of(run, "s").result for run in runs], [PASSED, KNOWN_FAULT])
 
     def test_has_the_last_result_of_each_scenario_server_and_seed(self):
