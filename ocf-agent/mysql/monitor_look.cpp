@@ -24,6 +24,7 @@
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/promotion/refusal.h"
+#include "ocf-agent/mysql/server/disk_room.h"
 #include "ocf-agent/mysql/server/server_work.h"
 #include "ocf-agent/mysql/steps/client_locks.h"
 #include "ocf-agent/mysql/steps/worker_care.h"
@@ -148,7 +149,10 @@ void tend_host(
 
 Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error)
 {
-    const bool is_busy = error.code == Errc::timeout && is_only_busy(settings);
+    // A replica with a full disk looks busy as long as it has readers, and serves them old data.
+    const bool is_busy = error.code == Errc::timeout &&
+                         (call.environment.expects_promoted() || has_room(settings.datadir)) &&
+                         is_only_busy(settings);
     if (!is_busy && error.code != Errc::conflict && !keeps_agent_out(error.code)) {
         return Outcome::failure(
             ExitCode::generic, cat("the server does not answer: ", error.message));

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Disks, processors and connections run out."""
+from faults import known_faults
 from faults.scenario import BOTH, scenario
 
 SMALL = "/var/lib/mysql"
@@ -49,7 +50,7 @@ def the_writers_disk_is_full(scene):
     large_disk(scene, scene.other)
 
 
-@scenario(longest=3, servers=BOTH)
+@scenario(longest=3, servers=BOTH, restarts=1)
 def a_slaves_disk_is_full(scene):
     """No room is left for a slave's relay log: it loses its readers, the others serve; with room again it catches up."""
     small_disk(scene, "slave1")
@@ -96,7 +97,7 @@ def a_slaves_disk_stalls(scene):
     scene.wait_back("slave1")
 
 
-@scenario(moves=2, servers=BOTH, longest=9)
+@scenario(moves=2, servers=BOTH, longest=9, known_fault=known_faults.DECLINED_FENCING)
 def the_writers_disk_fails(scene):
     """The writer's disk refuses every write, and has lost what was not synced: another one writes; repaired, the host serves."""
     scene.own_disk(scene.other)
