@@ -152,7 +152,7 @@ def move_away_from_a_full_system_disk(scene):
     """The former writer cannot note that it is a replica now. It boots with room, and with the notes that it had
     before."""
     scene.assert_replicates(scene.writer_, scene.other)
-    scene.shell(scene.writer_, f"cp -a {NOTES} /run/notes && mount -t tmpfs -o size=1m tmpfs {NOTES} && "
+    scene.shell(scene.writer_, f"cp -a {NOTES} /run/notes && mount -t tmpfs -o size=64m tmpfs {NOTES} && "
                                f"cp -a /run/notes/. {NOTES} && ! cat /dev/zero >{NOTES}/filler")
     scene.move_to(scene.other)
 

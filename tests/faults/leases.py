@@ -36,7 +36,8 @@ def await_return(scene, node):
     scene.wait(f"node={node}:online", 120)
     scene.wait_back(node)
     scene.wait("settled", 120)
-    assert not any("might be active on 2 nodes" in scene.new_log(each) for each in scene.nodes)
+    if any("might be active on 2 nodes" in scene.new_log(each) for each in scene.nodes):
+        scene.broken.append(f"I5 {node} has rejoined with addresses that other hosts have now")
 
 
 @contextlib.contextmanager

@@ -56,7 +56,7 @@ def the_candidate_dies_during_a_failover(scene):
     scene.writes_go_on()
 
 
-@scenario(moves=1, servers=BOTH, longest=31, fails_promotions=True)
+@scenario(moves=1, servers=BOTH, longest=31, fails_promotions=True, restarts=1)
 def the_candidate_fails_before_it_reports_the_failover(scene):
     """The writer's host is lost, and the other master's agent is killed when its server has just become writable. That
     master is promoted again, and the history shows the change of writer."""

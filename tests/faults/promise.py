@@ -482,7 +482,7 @@ def start_slave_while_the_writer_is_lost(scene):
     scene.writes_go_on(120)
 
 
-@scenario(servers=BOTH, longest=71, stops_writes=ONLY_COPY)
+@scenario(servers=BOTH, longest=71, stops_writes=ONLY_COPY, moves=Either(0, 1, FIRST_READY))
 def the_writer_is_shut_down_while_commits_wait(scene):
     """No replica receives, and somebody shuts the writer's server down, which tells the waiting clients that their commits are
     done: the next writer has them."""

@@ -5,7 +5,7 @@ import dataclasses
 import os
 
 from faults.ledger import PATH as LEDGER
-from runner.steps import CTest, PyTest
+from runner.steps import LANES, CTest, PyTest
 from support.waiting import PATIENCE
 
 CONFIGURED = ("tests/build --configure",)
@@ -17,7 +17,8 @@ SANITIZED_CHECKS = ("tests/build --checks asan",)
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
                    "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
 COMPILE_SECONDS = 3 * 3600
-RELEASE_LANES = 3  # labs at once in the list "all"; three fill two cores, and five miss their time limits
+# Labs at once on two cores. With more, the labs miss their time limits, and the list is no quicker.
+RELEASE_LANES = 3 if PATIENCE < 1.5 else 2
 SANITIZED_LANES = 3  # at most, because these programs need several times the processor time
 
 # One test of each part of the product, as it is installed, through a real cluster.
@@ -112,7 +113,8 @@ SANITIZE = (SANITIZED_UNIT, SANITIZED_COMPONENT, SANITIZED_CLUSTER)
 
 UNIT_OF_ONE_BUILD = dataclasses.replace(UNIT, builds=ONE_BUILD)
 WITHOUT_SERVERS = (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION)
-SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS), extra_lanes=1)
+SHORT_CLUSTER = dataclasses.replace(CLUSTER, name="parts-and-failovers", tests=(*PARTS, *FAILOVERS),
+                                    extra_lanes=RELEASE_LANES - LANES)
 
 
 def in_full(step):

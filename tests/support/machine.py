@@ -9,7 +9,7 @@ import struct
 import subprocess
 import time
 
-QUICK_START_MS = 1.0  # on the machine for which the limits were set, all processors busy with it
+QUICK_START_MS = 0.5  # on the machine for which the limits were set, all processors busy with it
 STARTS = 150
 MOST = 20
 PERF_EVENT_OPEN = {"x86_64": 298, "aarch64": 241, "riscv64": 241, "ppc64le": 319, "s390x": 331}  # system call numbers
