@@ -150,9 +150,9 @@ void tend_host(
 Outcome unreadable(const ocf::Call& call, const Settings& settings, const Error& error)
 {
     // A replica with a full disk looks busy as long as it has readers, and serves them old data.
-    const bool is_busy = error.code == Errc::timeout &&
-                         (call.environment.expects_promoted() || has_room(settings.datadir)) &&
-                         is_only_busy(settings);
+    const bool is_full_replica =
+        call.environment.expects_unpromoted() && !has_room(settings.datadir);
+    const bool is_busy = error.code == Errc::timeout && !is_full_replica && is_only_busy(settings);
     if (!is_busy && error.code != Errc::conflict && !keeps_agent_out(error.code)) {
         return Outcome::failure(
             ExitCode::generic, cat("the server does not answer: ", error.message));
