@@ -70,7 +70,7 @@ def check_watch(spans, writer_address, two_by_hand):
 
 
 def check_samples(spans, nodes):
-    """In the end all servers answer. A watcher that no longer sees one proves nothing."""
+    """All servers are up at the end of a run, so the watcher must have a recent sample of each."""
     end = max(span["until"] for span in spans)
     seen = {span["node"] for span in spans if span["kind"] == "server" and span["until"] > end - 1}
     return [f"I2 the watcher has lost sight of {node}" for node in nodes if node not in seen]
@@ -201,8 +201,10 @@ def check_declared(scenario, restarts, found_apart, were_set_online):
 
 def is_excused(broken, scenario, was_verified):
     """A known fault may cost availability, or a true status. It excuses nothing unless the client's writes were counted."""
-    excusable = ("I5 ", "I7 ", "I8 ", "I9 no writes", "I11 ", "I12 ", "I13 ", "I14 ", "LabError: ")
-    return bool(scenario.known_fault) and was_verified and all(line.startswith(excusable) for line in broken)
+    def is_excusable(line):
+        is_timeout = line.startswith("LabError: ") and "not within" in line
+        return is_timeout or line.startswith(("I5 ", "I7 ", "I8 ", "I9 no writes", "I11 ", "I12 ", "I13 ", "I14 "))
+    return bool(scenario.known_fault) and was_verified and all(map(is_excusable, broken))
 
 
 def leave_the_cluster_whole(broken):

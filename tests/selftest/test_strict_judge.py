@@ -94,7 +94,7 @@ def test_a_verdict_goes_by_the_code_of_the_reason(code, verdict):
 @pytest.mark.parametrize("line, is_excused", [
     ("I14 no writes", True), ("LabError: not within 60 s", True),
     ("I1 lost", False), ("I2 two", False), ("I4 errant", False), ("I9 1 programs of ours crashed", False),
-    ("AssertionError: rows differ", False),
+    ("AssertionError: rows differ", False), ("LabError: M2 read-only: not for 5 s", False),
 ])
 def test_a_known_fault_excuses_only_a_lack_of_availability(line, is_excused):
     known = dataclasses.replace(PLAIN, known_fault="this")
