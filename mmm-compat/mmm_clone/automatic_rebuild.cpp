@@ -84,6 +84,9 @@ private:
             return false;
         }
         const auto at = replace::look_for_rebuild(host);
+        if (at && is_repaired(defect, *at)) {
+            return false;
+        }
         auto obstacle = at ? obstacle_to_rebuild(*at) : after_failure(at.error());
         obstacle = obstacle ? obstacle : other_rebuild(host.view, host.name);
         if (!obstacle && is_only_logged(defect, *at)) {

@@ -277,6 +277,18 @@ TEST(LoggedDamage, IsCheckedInTheTableThatTheLogNames)
         is_only_logged({.kind = model::Defect::Kind::damage, .has_ended_server = true}, {}));
 }
 
+TEST_F(ABrokenReplica, IsRepairedWhenItsSqlThreadRunsAgain)
+{
+    using enum model::Defect::Kind;
+    EXPECT_FALSE(is_repaired({rows_in_the_way}, at_));
+
+    own_.link.emplace().applier_running = true;
+    at_.self.facts = own_;
+    EXPECT_TRUE(is_repaired({rows_in_the_way}, at_));
+    EXPECT_FALSE(is_repaired({damage}, at_));
+    EXPECT_FALSE(is_repaired({purged_log}, at_));
+}
+
 } // namespace
 
 } // namespace mmm::clone

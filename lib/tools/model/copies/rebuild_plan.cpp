@@ -284,6 +284,15 @@ bool has_more_than_writer(const RebuildSituation& at)
     return !held_by_host(at).within(known_to_writer(at));
 }
 
+bool is_repaired(const model::Defect& defect, const RebuildSituation& at)
+{
+    using enum model::Defect::Kind;
+    const auto& own = at.self.facts;
+    return (defect.kind == xa_differs || defect.kind == rows_differ ||
+            defect.kind == rows_in_the_way) &&
+           own && own->link && own->link->applier_running;
+}
+
 bool is_only_logged(const model::Defect& defect, const RebuildSituation& at)
 {
     return defect.kind == model::Defect::Kind::damage && !defect.has_ended_server &&

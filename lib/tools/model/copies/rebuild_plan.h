@@ -74,6 +74,10 @@ std::optional<RebuildObstacle> obstacle_in_plan(const ClonePlan& plan);
 /// of them; they have to be saved all the same.
 bool has_more_than_writer(const RebuildSituation& at);
 
+/// True if the defect had stopped the SQL thread, and that thread runs again. The defect is only as
+/// new as the last monitor, and somebody may have repaired the host since.
+bool is_repaired(const model::Defect& defect, const RebuildSituation& at);
+
 /// True if nothing but a line in the error log speaks for the defect.
 bool is_only_logged(const model::Defect& defect, const RebuildSituation& at);
 
