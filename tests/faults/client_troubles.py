@@ -66,14 +66,14 @@ def a_firewall_closes_a_writer_that_may_have_more(scene):
 
 @scenario(longest=34)
 def a_firewall_closes_all_servers(scene):
-    """Every host's firewall loses its rule for the server's port: status names only that, and waiting commits."""
+    """Every host's firewall closes the server's port: status names only that, and that clients wait."""
     for node in scene.nodes:
         close_port(scene, node)
     scene.finds("writer_unreachable")
     scene.why_says("a failover needs new connections to", within=100)
     for node in scene.nodes:
         codes = [each["code"] for each in scene.status(node)["warnings"] if each["code"] != "host_stalls"]
-        assert codes in (["writer_unreachable"], ["writer_unreachable", "commits_wait"]), \
+        assert set(codes) - {"commits_wait", "clients_held_back"} == {"writer_unreachable"}, \
             scene.control("why", node=node)
     for node in scene.nodes:
         accept_in_node(scene, node)
