@@ -223,7 +223,7 @@ def rebuild_the_slave_if_it_differs(scene):
         scene.run_on(scene.writer_, "mmm_clone", "slave1", "--from", scene.writer_, within=300)
 
 
-@scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=33, spoils=True)
+@scenario(servers=BOTH, lab=(*AVAILABLE, "--layout", "mount"), longest=33, spoils=True, restarts=1)
 def available_syncs_are_switched_off_before_a_power_cut(scene):
     """The writer's syncs are switched off two seconds before both masters lose their power. It boots first, and opens
     without its last commits. It gives none of their GTIDs again. The other master, which has them, is quarantined, and

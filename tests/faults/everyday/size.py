@@ -13,7 +13,9 @@ CLOSED = "is read-only at "
 
 
 def sessions_of_app(scene, node):
-    return int(scene.sql(node, "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE USER = 'app'"))
+    """Without that of the watcher, which comes from the host's own address."""
+    return int(scene.sql(node, "SELECT COUNT(*) FROM information_schema.PROCESSLIST "
+                               f"WHERE USER = 'app' AND HOST NOT LIKE '{scene.address(node)}:%'"))
 
 
 def holds(scene, node):
