@@ -23,6 +23,8 @@ def go_through_all(scene):
     scene.writes_go_on()
     scene.power(scene.writer_, "on")
     come_back(scene, scene.writer_)
+    if scene.server.startswith("mysql-5."):
+        scene.ordered_stops.append(scene.writer_)  # without xtrabackup the clone stops its source
     told = scene.run_on(scene.other, "mmm_clone", "slave1", within=300)
     assert "OK: slave1 was rebuilt from " in told, told
 
