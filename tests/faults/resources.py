@@ -23,7 +23,8 @@ def small_disk(scene, node):
 def large_disk(scene, node):
     scene.run_on("slave1" if node != "slave1" else "M1", "pcs", "node", "standby", node)
     scene.wait(f"mysqld={node}:down", 180)  # a server that waited for room ends when the stop's time is over
-    scene.shell(node, f"set -e; umount {SMALL}; find {SMALL} -mindepth 1 -delete; cp -a /run/small/. {SMALL}/; "
+    scene.wait_for("the agent to leave the disk", lambda: scene.shell(node, f"umount {SMALL} && echo done || true"))
+    scene.shell(node, f"set -e; find {SMALL} -mindepth 1 -delete; cp -a /run/small/. {SMALL}/; "
                       "umount /run/small")
     scene.run_on("slave1" if node != "slave1" else "M1", "pcs", "node", "unstandby", node)
     scene.wait_back(node)

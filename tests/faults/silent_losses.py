@@ -71,7 +71,7 @@ def take_snapshot(scene, node):
     scene.writes_for(2)
 
 
-@scenario(moves=1, servers=BOTH, longest=13, timeouts=True, spoils=True, quarantines=True)
+@scenario(moves=1, servers=BOTH, longest=13, timeouts=True, spoils=True)
 def the_writer_is_reverted_to_a_snapshot(scene):
     """The writer's host boots from an earlier snapshot of its disk. MariaDB fetches its own transactions again; MySQL
     cannot, and gets no readers before its clone."""
@@ -80,6 +80,8 @@ def the_writer_is_reverted_to_a_snapshot(scene):
     copy_disk(scene, scene.writer_, "snapshot", "")
     scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
+    if not scene.is_mariadb:
+        scene.kept_apart.append(scene.writer_)
     switch_on(scene, scene.writer_)
     if not scene.is_mariadb:
         scene.why_says("has lost transactions of its own", f"mmm_clone {scene.writer_}", within=10)

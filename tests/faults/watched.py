@@ -14,6 +14,7 @@ from support.waiting import patient
 FOLDER = os.path.dirname(os.path.realpath(__file__))
 START_SECONDS = patient(30)
 SAMPLE_SECONDS = 0.010  # what one sample of two writers stands for
+BRIEF_SECONDS = patient(1)
 FEWER = 0.020  # samples further apart than this are told
 
 
@@ -119,9 +120,13 @@ def without_silent_holders(spans):
 
 
 def restarts(spans):
-    """How often the server of each node has started again."""
-    processes = {(span["node"], span["process"]) for span in spans if span["kind"] == "server"}
-    return {node: count - 1 for node, count in collections.Counter(node for node, _ in processes).items()}
+    """How often the server of each node has started again. After a crash the agent runs MySQL twice in one start,
+    the first time only to recover. So a process that answered only briefly between two others does not count."""
+    lives = collections.defaultdict(collections.Counter)
+    for span in sorted((span for span in spans if span["kind"] == "server"), key=lambda span: span["since"]):
+        lives[span["node"]][span["process"]] += span["until"] - span["since"]
+    return {node: len(seconds) - 1 - sum(each < BRIEF_SECONDS for each in list(seconds.values())[1:-1])
+            for node, seconds in lives.items()}
 
 
 def two_answers(spans):

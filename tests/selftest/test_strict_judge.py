@@ -39,9 +39,11 @@ def test_a_scenario_allows_only_its_number_of_moves():
     assert [moves for moves in range(4) if either.allows(moves)] == [1, 2]
 
 
-def test_restarts_are_counted_by_the_servers_processes():
-    spans = [{"kind": "server", "node": node, "process": pid} for node, pid in (("A", 1), ("A", 1), ("A", 7), ("B", 2))]
-    assert watched.restarts(spans) == {"A": 1, "B": 0}
+@pytest.mark.parametrize("lives, restarts", [([60], 0), ([0.1, 0.1], 1), ([60, 0.2, 60], 1), ([60, 60, 60], 2)])
+def test_restarts_are_counted_by_the_servers_processes(lives, restarts):
+    spans = [{"kind": "server", "node": "A", "process": pid, "since": 100 * pid, "until": 100 * pid + seconds}
+             for pid, seconds in enumerate(lives)]
+    assert watched.restarts(spans) == {"A": restarts}
 
 
 @pytest.mark.parametrize("events, restarts, unexplained", [
