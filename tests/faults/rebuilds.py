@@ -87,7 +87,7 @@ def two_broken_replicas_are_rebuilt_in_turn(scene):
         assert not scene.shell(node, OLD_DATA)
 
 
-@scenario(servers=BOTH, lab=AUTO, longest=3)
+@scenario(servers=BOTH, lab=AUTO, longest=3, restarts=1)
 def damage_counts_when_the_server_confirms_it(scene):
     """The slave's error log calls a sound table corrupted: no rebuild. Then a page of that table is overwritten."""
     a_day_passes(scene)

@@ -46,6 +46,7 @@ def switch_and_fail_over(scene, what):
         scene.wait(f"writer={scene.writer_}")
         scene.writes_go_on()
         scene.wait_back(scene.other)
+        scene.rebuild_kept_apart()
 
 
 def try_habit(scene, **settings):
@@ -91,9 +92,10 @@ def transactions_are_serializable_and_chained(scene):
     try_habit(scene, completion_type="CHAIN", **{"tx_isolation" if scene.is_mariadb else "transaction_isolation": "SERIALIZABLE"})
 
 
-@scenario(moves=2, servers=BOTH, longest=4)
+@scenario(moves=2, servers=BOTH, longest=4, quarantines=True)
 def replication_is_compressed(scene):
-    """Minimal row images in compressed events, and slave_compressed_protocol beside semi-synchronous replication."""
+    """Minimal row images in compressed events, and slave_compressed_protocol beside semi-synchronous replication.
+    MySQL cannot roll a compressed log back, so its killed writer can be quarantined."""
     compressed = {"log_bin_compress": 1, "log_bin_compress_min_len": 10} if scene.is_mariadb else {"binlog_transaction_compression": 1}
     try_habit(scene, slave_compressed_protocol=1, binlog_row_image="MINIMAL", **compressed)
 
