@@ -8,10 +8,14 @@ WITH_SEMI_SYNC = ("mariadb-10.5", "mariadb-10.11", "mariadb-11.8", "mysql-5.7", 
 
 def come_back(scene, node):
     scene.wait_back(node)
+    scene.rebuild_kept_apart()
     scene.wait_until_whole()
 
 
 def go_through_all(scene):
+    if scene.server.startswith("mysql-5."):
+        # It cannot roll an unconfirmed commit back. Without xtrabackup each of up to three clones stops its source.
+        scene.declared = {"quarantines": True, "restarts": 3}
     scene.move_to(scene.other)
     scene.wait("settled")
     scene.kill(scene.other)
@@ -23,8 +27,6 @@ def go_through_all(scene):
     scene.writes_go_on()
     scene.power(scene.writer_, "on")
     come_back(scene, scene.writer_)
-    if scene.server.startswith("mysql-5."):
-        scene.ordered_stops.append(scene.writer_)  # without xtrabackup the clone stops its source
     told = scene.run_on(scene.other, "mmm_clone", "slave1", within=300)
     assert "OK: slave1 was rebuilt from " in told, told
 
