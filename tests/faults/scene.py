@@ -45,7 +45,7 @@ class Scene(LabCluster):
         self.ordered_stops = []
         self.clients = []  # each that was started; the last one is `run`
         self.broken = []
-        self.declared = {}  # fields of the Scenario that depend on what the seed has chosen
+        self.declared = {}  # fields of the Scenario that depend on the seed or the server
         self.repairs_at_once = False
         self.notes = []
         self.works = []

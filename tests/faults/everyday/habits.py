@@ -92,10 +92,11 @@ def transactions_are_serializable_and_chained(scene):
     try_habit(scene, completion_type="CHAIN", **{"tx_isolation" if scene.is_mariadb else "transaction_isolation": "SERIALIZABLE"})
 
 
-@scenario(moves=2, servers=BOTH, longest=4, quarantines=True)
+@scenario(moves=2, servers=BOTH, longest=4)
 def replication_is_compressed(scene):
     """Minimal row images in compressed events, and slave_compressed_protocol beside semi-synchronous replication.
     MySQL cannot roll a compressed log back, so its killed writer can be quarantined."""
+    scene.declared = {"quarantines": not scene.is_mariadb}
     compressed = {"log_bin_compress": 1, "log_bin_compress_min_len": 10} if scene.is_mariadb else {"binlog_transaction_compression": 1}
     try_habit(scene, slave_compressed_protocol=1, binlog_row_image="MINIMAL", **compressed)
 
