@@ -13,7 +13,7 @@ CLOSED = "is read-only at "
 
 
 def sessions_of_app(scene, node):
-    """Without that of the watcher, which comes from the host's own address."""
+    """Counts the application's sessions. The watcher uses the same account, from the host's own address."""
     return int(scene.sql(node, "SELECT COUNT(*) FROM information_schema.PROCESSLIST "
                                f"WHERE USER = 'app' AND HOST NOT LIKE '{scene.address(node)}:%'"))
 
