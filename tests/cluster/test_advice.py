@@ -31,11 +31,17 @@ class Advice(ClusterTest):
             statement = f"SET GLOBAL super_read_only = OFF; {statement}; SET GLOBAL super_read_only = ON"
         self.sql(node, f"SET sql_log_bin = 0; {statement}")
 
+    def has_failed_twice(self, node):
+        """After a parallel worker's error the agent lets the applier try once more, and meanwhile nothing is wrong."""
+        lines = self.lab("logs", node).splitlines()
+        return sum("[ERROR]" in line and "Operation CREATE USER failed" in line for line in lines) >= 2
+
     def test_an_account_that_all_hosts_have_made_needs_no_clone(self):
         writer, other = self.masters()
         for node in (other, "slave1"):
             self.unlogged(node, "CREATE USER report")
         self.sql(writer, "CREATE USER report")
+        self.wait_for("both second attempts", lambda: all(map(self.has_failed_twice, (other, "slave1"))))
         self.wait_for("both errors", lambda: sum("1396" in each["cause"] for each in self.problems()) == 2)
         self.assertRegex(lasting_verdict(self, "slave1", "replication_stopped"), "^warning")
         said = self.shell("slave1", "mmm_control why || true")

@@ -166,6 +166,7 @@ class TheHostsData(ChoreTest):
         self.wait(f"writer={self.spare}")
         self.wait(f"replicates={self.main}:{self.spare}")
         self.wait_for("the doubt", lambda: "app.legacy" in self.control("slave1", "why"), 60)
+        self.wait_for("the first monitor", lambda: self.hosts()[self.main][1] != "HARD_OFFLINE")
         self.assertEqual(self.hosts()[self.main][1], "AWAITING_RECOVERY")
         self.behind_the_back(self.main, "REPAIR TABLE app.legacy")
         self.assertEqual([name for name, _ in self.differences(self.compare(), self.main)], ["legacy"])

@@ -89,12 +89,28 @@ def is_known_to_differ(scene, node):
     return bool(scene.findings("data_differs", node)) or bool(table and table[1] in doubts)
 
 
+def troubles(scene):
+    """What tells a stopped applier from one that waits for a lock."""
+    waits = "SELECT Time, State, Info FROM information_schema.PROCESSLIST WHERE User = 'system user' AND Time > 5"
+    return "\n".join([scene.shell(scene.member(), "mmm_control why || true"),
+                      *(f"{node}: {prepared_on(scene, node)} {scene.sql(node, waits)}" for node in scene.not_online())])
+
+
 def welcome_back(scene, node):
-    """A host that the cluster keeps apart gets new data, as `why` advises."""
+    """A host that the cluster keeps apart gets new data, as `why` advises. It may have been ONLINE for a moment."""
+    def are_all_online():
+        troubled = scene.troubled_hosts()
+        if node in troubled and (scene.verdict_on(node) == "AWAITING_RECOVERY" or is_known_to_differ(scene, node)):
+            take_back()
+        return not troubled
+
+    def take_back():
+        scene.wait_back(node, is_apart=lambda: is_known_to_differ(scene, node))
+        scene.rebuild_kept_apart()
+
     scene.writes_go_on(120)
-    scene.wait_back(node, is_apart=lambda: is_known_to_differ(scene, node))
-    scene.rebuild_kept_apart()
-    scene.wait_for("all hosts to be ONLINE", lambda: not scene.troubled_hosts(), 90)
+    take_back()
+    scene.wait_for(lambda: f"all hosts to be ONLINE\n{troubles(scene)}", are_all_online, 90)
     scene.wait("settled")
 
 
