@@ -16,7 +16,7 @@ class MixedVersions(ClusterTest):
 
     def control(self, *arguments):
         """Both outputs."""
-        said = self.run_on("M1", "sh", "-c", 'mmm_control "$@" 2>&1', "sh", *arguments)
+        said = self.run_on("M1", "sh", "-c", '"$@" 2>&1', "sh", "mmm_control", *arguments)
         self.say(f"mmm_control {' '.join(arguments)}\n{said}")
         return said
 
