@@ -53,7 +53,7 @@ model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view 
 std::optional<model::TlsFiles> tls_files_for(const Source& source)
 {
     constexpr std::chrono::milliseconds time_for_login{1000};
-    if (!source.tls.empty()) {
+    if (!source.tls.empty() || source.is_for_outside_server) {
         return source.tls;
     }
     const Endpoint plain{

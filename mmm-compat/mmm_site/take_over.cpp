@@ -125,7 +125,8 @@ Result<> point_source_at(const ThisSite& site, const model::WriterRecord& term, 
         .address = uses_gtid && !site.writer_address().empty() ? site.writer_address() : *own,
         .port = settings.port,
         .account = site.accounts.replication,
-        .place = uses_gtid ? std::nullopt : std::optional(term.opened_place)};
+        .place = uses_gtid ? std::nullopt : std::optional(term.opened_place),
+        .is_for_outside_server = true};
     RETURN_IF_ERROR(
         mysql::stop_replica(**server, mysql::Threads::both, mysql::ServerAt::other_host));
     RETURN_IF_ERROR((*server)->set_source(source));

@@ -95,14 +95,14 @@ class FromOneServerOfMariadb(OntoNewHosts):
                                                               f"make {SOURCE}:3306 replicate from this cluster")
 
     def give_all_a_certificate(self):
-        """One that is its own authority, and names every server."""
+        """One that is its own authority, and names every server. The lab's own comes from an earlier option file."""
         names = ",".join(f"IP:192.168.0.{octet}" for octet in (65, 165, 166, 167))
         self.shell("M1", f"openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=lab -addext subjectAltName={names} -keyout key -out cert; "
                          "cat cert key >both")
         both = self.shell("M1", "cat both")
         for node in (*self.nodes, *self.second.nodes):
             self.shell(node, f'printf %s "$1" >{PEM}; chown mysql {PEM}; printf "[mysqld]\\nssl_cert={PEM}\\nssl_key={PEM}\\n" '
-                             ">/etc/mysql/mariadb.conf.d/y-tls.cnf", both)
+                             ">/etc/mysql/mariadb.conf.d/zzzz-tls.cnf", both)
 
     def demand_tls(self):
         """The source lets this cluster in with TLS only."""
