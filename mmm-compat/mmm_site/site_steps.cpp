@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
+#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/db/site_statements.h"
@@ -27,6 +28,8 @@ constexpr seconds closing_limit{20};
 constexpr minutes promotion_limit{5};
 constexpr minutes catch_up_limit{10};
 constexpr milliseconds near_enough{300};
+constexpr seconds session_ending_limit{3};
+constexpr milliseconds between_logins{50};
 constexpr seconds between_looks_at_failures{1};
 
 /// A promotion that has failed since `before` was read.
@@ -82,7 +85,12 @@ Result<model::CutOverSituation> observe_cut_over(const ThisSite& site)
 Result<> apply_all_of(
     const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline)
 {
-    const auto goal = observe(site, origin);
+    // A writer that has just become read-only ends all sessions, ours too.
+    const auto goal = ask_until(
+        Deadline::after(session_ending_limit),
+        between_logins,
+        [&] { return observe(site, origin); },
+        [](const model::HostFacts& seen) { return seen.facts.has_value(); });
     if (!goal.facts) {
         return Error{Errc::unreachable, cat(origin, " does not answer: ", goal.error)};
     }

@@ -114,7 +114,7 @@ class FromOneServerOfMariadb(OntoNewHosts):
         """The first try ends after the cluster has given up its ticket, and before the source is open."""
         agent = "mmm_agent@'192.168.0.167'"
         self.first.sql("M1", f"SET sql_log_bin = 0; REVOKE RELOAD ON *.* FROM {agent}")
-        self.assertIn("type the command again", self.second.told("N3", "mmm_site", "hand-back")[1])
+        self.assertRegex(self.second.told("N3", "mmm_site", "hand-back")[1], "has all writes.*type the command again")
         self.assertIn("a hand-back has not finished", self.second.run_on("N3", "mmm_control", "why"))
         self.first.sql("M1", f"SET sql_log_bin = 0; GRANT RELOAD ON *.* TO {agent}")
         self.wait_for("no writer", lambda: "Promoted" not in self.second.run_on("N3", "crm_mon", "-1"))
