@@ -169,14 +169,18 @@ class Passwords(Described):
 
 @pytest.mark.long
 class Parameters(Described):
+    def moves(self):
+        return len(re.findall("M1 -> M2|M2 -> M1", self.control("M2", "history")))
+
     def test_that_need_a_restart_change_host_by_host(self):
+        moves_before = self.moves()
         self.edit(lambda text: text.replace("<host default>", "<host default>\n    mysql_pidfile /run/mysqld/new.pid")
                   .replace("mmm_agent", "new_agent"))
         self.assert_applies(killed_at="start the server of ")
         for node in NODES:
             self.run_on(node, "test", "-s", "/run/mysqld/new.pid")
         self.assertEqual(self.writer(), "M2")
-        self.assertEqual(len(re.findall("M1 -> M2|M2 -> M1", self.control("M2", "history"))), 1)
+        self.assertEqual(self.moves(), moves_before + 1)
         self.assertNotIn("mmm-new-parameters", self.run_on("M1", "cibadmin", "--query", "--scope", "resources"))
         self.assert_ends_well(may_fail=True)  # idle connections end at the switchover
 

@@ -68,8 +68,10 @@ STEPS = (
          "mysql -e 'SET GLOBAL read_only = 0'", "SET",
          tidy="pcs node unmaintenance $slave; mmm_control set_active"),
     Step("replication_stopped", "mysql -e 'STOP SLAVE SQL_THREAD'", "START"),
+    # Refused clients try again, because a connection that an agent has held for a moment becomes free.
     Step("connections_exhausted", "mysql -e 'SET GLOBAL max_connections = 20'; for i in $(seq 20); do "
-         "$as_app -e 'DO SLEEP(600)' >/dev/null 2>&1 & done", "SET", on="$writer",
+         "while $as_app -e 'DO SLEEP(600)' 2>&1 | grep -q 1040; do sleep 0.5; done >/dev/null 2>&1 & done",
+         "SET", on="$writer",
          tidy="mysql -e 'KILL USER app; SET GLOBAL max_connections = 100'"),
     Step("connections_scarce", "mysql -e 'SET GLOBAL max_connections = 40'; for i in $(seq 36); do "
          "$as_app -e 'DO SLEEP(600)' >/dev/null 2>&1 & done", "SET",
