@@ -18,7 +18,8 @@ CERTIFICATE = "/etc/mysql/mmm-ha/server.pem"
 CONF = f"{DESCRIPTION}*"
 SETTINGS = (CONF, "/etc/mysql/mmm-ha/secrets.cnf", "/etc/mysql/*/zz-mmm.cnf.old")
 # A server quotes an option that it does not know in its error log, which other users cannot read.
-UNKNOWN_SETTINGS = (*SETTINGS, "/var/log/mmm-ha/mysql-mysql.log", "/var/log/mysql/error.log")
+ERROR_LOGS = ("/var/log/mmm-ha/mysql-mysql.log", "/var/log/mysql/error.log")
+UNKNOWN_SETTINGS = (*SETTINGS, *ERROR_LOGS)
 CIB = ("/var/lib/pacemaker/*", "/var/log/pacemaker/*")
 # The name of a marker: where a database host may have it.
 PLACES = {
@@ -26,7 +27,7 @@ PLACES = {
     "statement": SETTINGS, "own": SETTINGS,
     "hook": ("/etc/mmm-ha/alert.cnf",), "community": ("/etc/mmm-ha/alert.cnf",), "command": ("/etc/mmm-ha/backup.cnf",),
     "store": ("/etc/mmm-ha/rclone.conf",), "key": ("/etc/mmm-ha/backup.key",), "drill": ("/etc/mmm-ha/drill.cnf",),
-    "option": ("/etc/mysql/*/y-site.cnf",), "device": CIB, "former": CIB, "description": CIB,
+    "option": ("/etc/mysql/*/y-site.cnf", *ERROR_LOGS), "device": CIB, "former": CIB, "description": CIB,
     "agent_password": (CONF, "/etc/mmm-ha/credentials.cnf"), "tls_secret": (CONF,), "cluster_password": (CONF,),
     "replication_password": (CONF, "/etc/mmm-ha/credentials.cnf"),
     "monitoring_password": (CONF, "/etc/mmm-ha/monitor.cnf"),
