@@ -29,7 +29,8 @@ constexpr minutes promotion_limit{5};
 constexpr minutes catch_up_limit{10};
 constexpr milliseconds near_enough{300};
 constexpr seconds session_ending_limit{3};
-constexpr milliseconds between_logins{50};
+/// Failed handshakes count towards max_connect_errors, so there must be few attempts.
+constexpr milliseconds between_logins{500};
 constexpr seconds between_looks_at_failures{1};
 
 /// A promotion that has failed since `before` was read.
@@ -85,7 +86,7 @@ Result<model::CutOverSituation> observe_cut_over(const ThisSite& site)
 Result<> apply_all_of(
     const ThisSite& site, const std::string& origin, const std::string& replica, Deadline deadline)
 {
-    // A writer that has just become read-only ends all sessions, ours too.
+    // A writer that has just become read-only ends all sessions, including this one.
     const auto goal = ask_until(
         Deadline::after(session_ending_limit),
         between_logins,
