@@ -21,7 +21,8 @@ model::TlsFiles parse_tls(const Rows& status, std::size_t row, std::string_view 
 
 /// Returns the files for a link to this source: those that it names, else the cluster's authority
 /// if the source has shown a certificate of it. Empty files are to replace those of an earlier
-/// link. Nothing if this host has no TLS files at all.
+/// link. Nothing if this host has no TLS files at all. A replica outside the cluster gets only the
+/// files that `source` names.
 std::optional<model::TlsFiles> tls_files_for(const Source& source);
 
 /// Returns the options with which the server's present link gets tls_files_for() its source; empty

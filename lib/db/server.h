@@ -47,7 +47,7 @@ struct Source {
     model::Transactions known_own = {};
     /// Without files: TLS if both servers have it, verified as cluster_authority.h describes.
     model::TlsFiles tls = {};
-    /// The replica is no host of this cluster, so it lacks the file with the cluster's authority.
+    /// The replica is outside this cluster, so it does not have the cluster's CA file.
     bool is_for_outside_server = false;
     /// Only the receiver is stopped, and the relay log stays (model::MoveReceiver).
     bool is_for_receiver = false;

@@ -32,7 +32,7 @@ class Advice(ClusterTest):
         self.sql(node, f"SET sql_log_bin = 0; {statement}")
 
     def has_failed_twice(self, node):
-        """After a parallel worker's error the agent lets the applier try once more, and meanwhile nothing is wrong."""
+        """After a parallel worker's error the agent retries once, and status reports no error during the retry."""
         lines = self.lab("logs", node).splitlines()
         return sum("[ERROR]" in line and "Operation CREATE USER failed" in line for line in lines) >= 2
 

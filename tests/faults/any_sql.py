@@ -90,7 +90,7 @@ def is_known_to_differ(scene, node):
 
 
 def troubles(scene):
-    """What tells a stopped applier from one that waits for a lock."""
+    """Returns details for the failure message, to tell a stopped applier from one that waits for a lock."""
     waits = "SELECT Time, State, Info FROM information_schema.PROCESSLIST WHERE User = 'system user' AND Time > 5"
     running = [node for node, state in scene.not_online().items() if state != "HARD_OFFLINE"]
     return "\n".join([scene.shell(scene.member(), "mmm_control why || true"),
