@@ -26,7 +26,7 @@ target_include_directories(mmm_db SYSTEM PRIVATE ${MYSQL_CLIENT_INCLUDE_DIRS})
 add_subdirectory(cluster)
 
 # Apart, for programs that must not need libnl.
-mmm_library(mmm_icmp net/icmp.cpp net/name_service.cpp net/socket_address.cpp)
+mmm_library(mmm_icmp net/icmp.cpp net/name_service.cpp net/socket_address.cpp net/tcp_knock.cpp)
 target_link_libraries(mmm_icmp PUBLIC mmm_base)
 
 mmm_library(mmm_net

@@ -6,6 +6,6 @@ mmm_program(fence_mmm main.cpp)
 target_link_libraries(fence_mmm PRIVATE fence_mmm_actions)
 install(TARGETS fence_mmm DESTINATION ${CMAKE_INSTALL_SBINDIR})
 
-mmm_program(fence_mmm_lease lease/lease_fence.cpp lease/main.cpp)
+mmm_program(fence_mmm_lease lease/fencing_attempt.cpp lease/lease_fence.cpp lease/main.cpp)
 target_link_libraries(fence_mmm_lease PRIVATE mmm_node mmm_cluster_view mmm_corosync)
 install(TARGETS fence_mmm_lease DESTINATION ${CMAKE_INSTALL_SBINDIR})

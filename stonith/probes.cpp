@@ -4,14 +4,10 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/errno_text.h"
-#include "lib/base/fd.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/subprocess.h"
 #include "lib/net/icmp.h"
-#include "lib/net/socket_address.h"
-
-#include <poll.h>
-#include <sys/socket.h>
+#include "lib/net/tcp_knock.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -51,54 +47,22 @@ Evidence ping(std::string way, const net::IpAddress& address, Deadline deadline)
 
 // ------------------------------------------------------------------------------------------- port
 
-/// A connection under way. It goes on while the host is looked at in other ways.
-class Knock {
-public:
-    Knock(const net::IpAddress& address, std::uint16_t port)
-    {
-        const auto target = net::socket_address(address, port);
-        socket_ =
-            Fd(::socket(target.storage.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-        if (!socket_.valid() || ::connect(socket_.get(), target.generic(), target.size) != 0) {
-            failure_ = errno;
-        }
+/// A refused connection is an answer: the host's kernel lives, whatever its server does.
+Evidence finding_of(const net::Knock& knock, std::string way, Deadline deadline)
+{
+    const int failure = knock.outcome(deadline);
+    switch (failure) {
+    case 0:
+    case ECONNREFUSED:
+    case ECONNRESET:
+        return {std::move(way), Finding::answers, {}};
+    case ETIMEDOUT:
+    case EHOSTUNREACH:
+        return {std::move(way), Finding::silent, {}};
+    default:
+        return unknown(std::move(way), errno_text(failure));
     }
-
-    /// A refused connection is an answer: the host's kernel lives, whatever its server does.
-    [[nodiscard]] Evidence finding(std::string way, Deadline deadline) const
-    {
-        const int failure = failure_ == EINPROGRESS ? wait(deadline) : failure_;
-        switch (failure) {
-        case 0:
-        case ECONNREFUSED:
-        case ECONNRESET:
-            return {std::move(way), Finding::answers, {}};
-        case ETIMEDOUT:
-        case EHOSTUNREACH:
-            return {std::move(way), Finding::silent, {}};
-        default:
-            return unknown(std::move(way), errno_text(failure));
-        }
-    }
-
-private:
-    /// What came of it; ETIMEDOUT when nothing did.
-    [[nodiscard]] int wait(Deadline deadline) const
-    {
-        pollfd wait{.fd = socket_.get(), .events = POLLOUT, .revents = 0};
-        const int ready = ::poll(&wait, 1, static_cast<int>(deadline.remaining().count()));
-        if (ready <= 0) {
-            return ready == 0 ? ETIMEDOUT : errno;
-        }
-        int failure = 0;
-        socklen_t size = sizeof failure;
-        const int read = ::getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &failure, &size);
-        return read == 0 ? failure : errno;
-    }
-
-    Fd socket_;
-    int failure_ = 0;
-};
+}
 
 // --------------------------------------------------------------------------------------- programs
 
@@ -158,7 +122,7 @@ void look_by_network(const Settings& settings, Deadline deadline, Look& look)
         look.host.push_back(unknown("network", address.error().message));
         return;
     }
-    std::optional<Knock> knock;
+    std::optional<net::Knock> knock;
     if (by_port) {
         knock.emplace(*address, settings.port);
     }
@@ -168,7 +132,7 @@ void look_by_network(const Settings& settings, Deadline deadline, Look& look)
         look.host.push_back(ping("ping", *address, soon));
     }
     if (knock) {
-        look.host.push_back(knock->finding(cat("port ", settings.port), soon));
+        look.host.push_back(finding_of(*knock, cat("port ", settings.port), soon));
     }
     if (is_cut_short) {
         for (auto& evidence : look.host) {

@@ -10,7 +10,7 @@ mmm_library(mmm_cluster_view
 target_link_libraries(mmm_cluster_view PUBLIC mmm_cluster_tools mmm_model PRIVATE LibXml2::LibXml2)
 
 # For mmm_mond and fence_mmm_lease alone.
-mmm_library(mmm_corosync membership.cpp process_group.cpp quorum.cpp)
+mmm_library(mmm_corosync corosync_nodes.cpp membership.cpp process_group.cpp quorum.cpp)
 target_link_libraries(mmm_corosync PUBLIC mmm_base PRIVATE PkgConfig::CPG PkgConfig::QUORUM)
 
 # For mmm_broker alone.

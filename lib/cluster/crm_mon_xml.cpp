@@ -184,6 +184,10 @@ model::Ban read_ban(const XmlElement& ban)
 void read_fencing(const XmlElement& history, model::ClusterStatus& status)
 {
     for (const auto& event : history.children("fence_event")) {
+        if (event.text("status") == "pending" &&
+            !event.text("client").starts_with("pacemaker-controld")) {
+            status.fencing_requests.push_back(event.text("target"));
+        }
         // Neither tells whether the node can be switched off.
         if (event.text("action") == "on" || event.text("status") == "pending") {
             continue;

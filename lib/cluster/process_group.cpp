@@ -118,6 +118,11 @@ Result<ProcessGroup> ProcessGroup::join(const std::string& name, Hears hears)
     return ProcessGroup(std::move(member));
 }
 
+std::uint32_t ProcessGroup::own_node() const
+{
+    return member_->own_node;
+}
+
 int ProcessGroup::fd() const
 {
     return member_->fd;

@@ -43,6 +43,9 @@ public:
     ProcessGroup& operator=(ProcessGroup&&) = delete;
     ~ProcessGroup();
 
+    /// Returns Corosync's id of this node.
+    [[nodiscard]] std::uint32_t own_node() const;
+
     /// Readable when receive() has something.
     [[nodiscard]] int fd() const;
 

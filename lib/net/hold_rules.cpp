@@ -11,6 +11,8 @@ namespace mmm::net {
 
 namespace {
 
+constexpr std::string_view corosync_ports = "udp dport 5404-5412 ";
+
 std::string_view suffix_of(TableKind kind)
 {
     return kind == TableKind::owned ? "_owned " : " ";
@@ -45,6 +47,30 @@ std::string lease_table(std::string_view family, unsigned port, TableKind kind)
     return cat(" ", family, " mmm_lease_", port, suffix_of(kind));
 }
 
+/// Replaces the elements of a set, which is created if necessary. This avoids "add element",
+/// because libnftables then reads all interval sets of the site first, which can take seconds.
+std::string refilled_set(
+    const std::string& table,
+    std::string_view name,
+    std::string_view declaration,
+    const std::vector<std::string>& elements)
+{
+    const auto set = cat("add set", table, name, " { ", declaration, ";");
+    const auto rules = cat(set, " }\nflush set", table, name, "\n");
+    return elements.empty() ? rules
+                            : cat(rules, set, " elements = { ", join(elements, ", "), " }; }\n");
+}
+
+/// Returns no elements for a lifetime of zero, which nftables would take for "no timeout".
+std::vector<std::string>
+expiring(std::vector<std::string> elements, std::chrono::milliseconds lifetime)
+{
+    for (auto& element : elements) {
+        element += cat(" timeout ", lifetime.count(), "ms");
+    }
+    return lifetime.count() > 0 ? elements : std::vector<std::string>();
+}
+
 /// A table's set `leased` has the `elements` for the time `left`.
 std::string leased_set(
     const std::string& table,
@@ -53,16 +79,9 @@ std::string leased_set(
     const std::vector<std::string>& elements,
     std::chrono::milliseconds left)
 {
-    auto rules = cat(table_creation(table, kind), "flush table", table, "\n");
-    rules += cat("add set", table, "leased { type ", type, "; flags timeout; }\n");
-    rules += cat("flush set", table, "leased\n");
-    for (const auto& element : elements) {
-        if (left.count() > 0) { // a time-out of 0 is none
-            rules += cat(
-                "add element", table, "leased { ", element, " timeout ", left.count(), "ms }\n");
-        }
-    }
-    return rules;
+    return cat(table_creation(table, kind), "flush table", table, "\n") +
+           refilled_set(
+               table, "leased", cat("type ", type, "; flags timeout"), expiring(elements, left));
 }
 
 /// Corosync's own packets keep the set `talking` filled, so no program has to be awake. Nothing
@@ -70,16 +89,25 @@ std::string leased_set(
 /// probes a link's MTU, that link works in one direction for 30 s, and the whole ring stands still.
 std::string isolation_rules(const std::string& table, const Isolation& isolation)
 {
-    constexpr std::string_view ring = "udp dport 5404-5412 ";
-    const auto in = cat("add rule", table, "requests ", ring);
-    const auto out = cat("add rule", table, "answers ", ring);
+    const auto in = cat("add rule", table, "requests ", corosync_ports);
+    const auto out = cat("add rule", table, "answers ", corosync_ports);
     if (isolation.begins_now) {
         return cat(in, "drop\n");
     }
+    constexpr std::string_view talking = "type inet_proto; flags dynamic, timeout";
+    constexpr std::string_view watched = "type inet_proto; flags dynamic";
+    if (isolation.after_silence.count() == 0) {
+        return refilled_set(table, "watched", watched, {}); // later rules must not find it filled
+    }
     const auto talks =
         cat("update @talking { meta l4proto timeout ", isolation.after_silence.count(), "ms }\n");
-    auto rules = cat("add set", table, "talking { type inet_proto; flags dynamic, timeout; }\n");
-    rules += cat("add set", table, "watched { type inet_proto; flags dynamic; }\n");
+    auto rules = cat("add set", table, "talking { ", talking, "; }\n");
+    rules += cat("add set", table, "watched { ", watched, "; }\n");
+    if (isolation.restarts_timer) {
+        rules =
+            refilled_set(table, "talking", talking, expiring({"udp"}, isolation.after_silence)) +
+            refilled_set(table, "watched", watched, {"udp"});
+    }
     rules += cat(out, "meta l4proto @talking ", talks);
     rules += cat(out, "meta l4proto != @watched ", talks, out, "add @watched { meta l4proto }\n");
     return cat(rules, in, "meta l4proto @watched meta l4proto != @talking drop\n");
@@ -127,16 +155,15 @@ std::string hold_rules(const Hold& hold, TableKind kind)
     const auto in = cat("add rule", table, "requests ");
     const auto out = cat("add rule", table, "answers ");
     auto rules = table_creation(table, kind);
-    rules += cat("add set", table, "held { type inet_service; flags timeout; }\n");
     rules += cat("add set", table, "senders { type inet_service; flags dynamic; size 65536; }\n");
     rules += server_chains(table, kind);
-    rules += cat("flush table", table, "\nflush set", table, "held\n");
-    for (const auto held : {hold.port, hold.extra_port}) {
-        if (held != 0) {
-            rules += cat(
-                "add element", table, "held { ", held, " timeout ", hold.lifetime.count(), "s }\n");
-        }
+    rules += cat("flush table", table, "\n");
+    std::vector ports_held{cat(hold.port)};
+    if (hold.extra_port != 0) {
+        ports_held.push_back(cat(hold.extra_port));
     }
+    rules += refilled_set(
+        table, "held", "type inet_service; flags timeout", expiring(ports_held, hold.lifetime));
     if (!hold.on_exempt.empty()) {
         const auto ports = port_set(hold.on_exempt);
         rules += cat(out, "tcp sport @held tcp dport ", ports, " tcp flags & rst == 0 drop\n");
@@ -190,22 +217,36 @@ ClientPorts senders_in(std::string_view listing)
     return senders;
 }
 
-std::string
-lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation)
+std::string lease_rules(
+    const LeasedServer& server,
+    std::chrono::milliseconds left,
+    const Isolation& isolation,
+    TableKind kind)
 {
-    const auto table = lease_table("inet", server.port, TableKind::lasting);
-    return expiry_rules(server, left, TableKind::lasting, isolation_rules(table, isolation));
-}
-
-std::string owned_lease_rules(const LeasedServer& server, std::chrono::milliseconds left)
-{
-    return expiry_rules(server, left, TableKind::owned, {});
+    const auto table = lease_table("inet", server.port, kind);
+    return expiry_rules(server, left, kind, isolation_rules(table, isolation));
 }
 
 std::string end_of_lease_rules(unsigned port, TableKind kind)
 {
     return table_removal(lease_table("inet", port, kind), kind) +
            table_removal(lease_table("arp", port, kind), kind);
+}
+
+std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime)
+{
+    const auto table = cat(" inet mmm_away_", port, " ");
+    if (lifetime.count() == 0) {
+        return table_removal(table);
+    }
+    const auto in = cat("add rule", table, "in meta l4proto @away ");
+    auto rules = cat("add table", table, "\nflush table", table, "\n");
+    rules += refilled_set(
+        table, "away", "type inet_proto; flags timeout", expiring({"udp", "tcp"}, lifetime));
+    rules += cat("add chain", table, "in { type filter hook input priority 0; }\n");
+    rules += cat(in, corosync_ports, "drop\n");
+    // A server counts a probe that completes its handshake towards max_connect_errors.
+    return cat(rules, in, "iif != lo tcp sport ", port, " tcp flags & syn == syn drop\n");
 }
 
 std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced)

@@ -59,19 +59,24 @@ struct LeasedServer {
 /// Pacemaker would find two writers, and might demote the new one. So Corosync's packets are
 /// dropped from then on, which takes the host's quorum.
 struct Isolation {
-    std::chrono::milliseconds after_silence{}; ///< of Corosync, as in a frozen host
+    /// Of Corosync, as in a frozen host. With zero, no silence isolates the host.
+    std::chrono::milliseconds after_silence{};
     bool begins_now = false;
+    bool restarts_timer = false; ///< the silence counts from now
 };
 
 /// When the time `left` has passed, the server neither answers nor replicates, and the addresses
 /// are silent. Each call makes the tables anew, so it also mends what a firewall has flushed.
-std::string
-lease_rules(const LeasedServer& server, std::chrono::milliseconds left, const Isolation& isolation);
-
-/// The owned copy of lease_rules(), without the isolation.
-std::string owned_lease_rules(const LeasedServer& server, std::chrono::milliseconds left);
+std::string lease_rules(
+    const LeasedServer& server,
+    std::chrono::milliseconds left,
+    const Isolation& isolation,
+    TableKind kind = TableKind::lasting);
 
 std::string end_of_lease_rules(unsigned port, TableKind kind = TableKind::lasting);
+
+/// Drops Corosync's packets for `lifetime`. Removes the table if that is zero.
+std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime);
 
 /// Nothing passes between the server and those of the `fenced` hosts. Removes the table if there
 /// are none.

@@ -16,6 +16,7 @@
 #include <pwd.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace mmm::mysql {
 
@@ -57,6 +58,15 @@ net::LeasedServer leased_server(const Settings& settings)
         server.addresses.push_back(held.address);
     }
     return server;
+}
+
+/// A suspended lease resumes only if the host can meet the others again, so maintenance has no
+/// timer.
+net::Isolation isolation_of(const model::HostLease& lease)
+{
+    // The last renewal that the others have heard may be an interval older than the silence.
+    const auto silence = std::chrono::milliseconds(lease.length_ms) - model::renewal_interval;
+    return {lease.maintenance.is_on ? std::chrono::milliseconds() : silence, !lease.ended.empty()};
 }
 
 } // namespace
@@ -119,9 +129,11 @@ Result<> check_client_hold(unsigned port, Deadline deadline)
 Result<> enforce_lease(const Settings& settings, const model::HostLease& lease)
 {
     const auto server = leased_server(settings);
-    // The last renewal that the others have heard may be an interval older than the silence.
-    const net::Isolation isolation{
-        std::chrono::milliseconds(lease.length_ms) - model::renewal_interval, !lease.ended.empty()};
+    auto isolation = isolation_of(lease);
+    // An element that outlives its own timeout would make a saved ruleset fail to load.
+    static auto last_silence = isolation.after_silence;
+    isolation.restarts_timer =
+        std::exchange(last_silence, isolation.after_silence) != isolation.after_silence;
     // The time-out counts from the moment at which the kernel takes it, which a stall makes later.
     constexpr std::int64_t longest_call_ms = 100;
     for (int tries = 2;; --tries) {
@@ -134,11 +146,17 @@ Result<> enforce_lease(const Settings& settings, const model::HostLease& lease)
     }
 }
 
-Result<> protect_lease(const Settings& settings, const std::optional<model::HostLease>& lease)
+Result<>
+protect_lease(const Settings& settings, const std::optional<model::HostLease>& lease, bool is_first)
 {
+    constexpr auto owned = net::TableKind::owned;
+    if (!lease) {
+        return net::run_filter_commands(net::end_of_lease_rules(settings.port, owned));
+    }
+    auto isolation = isolation_of(*lease);
+    isolation.restarts_timer = is_first; // a frozen Corosync sends no packet that would start it
     return net::run_filter_commands(
-        lease ? net::owned_lease_rules(leased_server(settings), lease->left(uptime_ms()))
-              : net::end_of_lease_rules(settings.port, net::TableKind::owned));
+        net::lease_rules(leased_server(settings), lease->left(uptime_ms()), isolation, owned));
 }
 
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts)

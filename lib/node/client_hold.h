@@ -48,8 +48,9 @@ Result<> check_client_hold(unsigned port, Deadline deadline);
 Result<> enforce_lease(const Settings& settings, const model::HostLease& lease);
 
 /// Keeps a copy of the lease's rules that a firewall reload cannot flush, for as long as this
-/// process lives. An empty `lease` removes the copy.
-Result<> protect_lease(const Settings& settings, const std::optional<model::HostLease>& lease);
+/// process lives. An empty `lease` removes the copy. `is_first` is true if there is no copy yet.
+Result<> protect_lease(
+    const Settings& settings, const std::optional<model::HostLease>& lease, bool is_first = false);
 
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
 

@@ -11,6 +11,7 @@
 #include "lib/model/host/admin_order.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mond/configuration_watch.h"
+#include "ocf-agent/mond/lease_record.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 
@@ -34,8 +35,11 @@ constexpr char said_unmanaged = 'u';
 constexpr char said_ordered = 'o';
 constexpr char said_quorum_ignored = 'q';
 constexpr char said_lease_device = 'l';
+constexpr char said_lease_recorded = 'k';
+constexpr char said_node = 'n'; ///< once for each node
 
 constexpr std::chrono::milliseconds pause_before_policy_restart{1000};
+constexpr std::chrono::milliseconds lease_record_interval{1000};
 
 bool is(const model::NameValues& values, std::string_view name, bool wanted)
 {
@@ -65,18 +69,30 @@ bool is_unmanaged(const ocf::Call& call, const model::ClusterConfiguration& conf
            (is(database->meta, "is-managed", false) || is(database->meta, "maintenance", true));
 }
 
-bool can_fence_by_lease(const model::ClusterConfiguration& configuration)
+model::LeasePolicy
+lease_policy_of(const ocf::Call& call, const model::ClusterConfiguration& configuration)
 {
-    return std::ranges::any_of(configuration.resources, model::is_lease_device) &&
-           model::obstacle_to_lease(configuration).empty();
+    return {
+        .has_device = std::ranges::any_of(configuration.resources, model::is_lease_device) &&
+                      model::obstacle_to_lease(configuration).empty(),
+        .is_in_maintenance =
+            is_in_maintenance(call, configuration) || is_unmanaged(call, configuration),
+        .is_recorded = model::is_lease_recorded(
+            configuration, call.environment.resource, call.environment.node),
+        .nodes = static_cast<std::uint16_t>(configuration.permanent_attributes.size())};
 }
 
-std::string read_policy(const ocf::Call& call)
+struct PolicyReading {
+    std::string said;
+    model::LeasePolicy lease;
+};
+
+PolicyReading read_policy(const ocf::Call& call)
 {
     const auto stamp = mysql::configuration_stamp(); // first: what is read may be newer
     const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
     if (!configuration) {
-        return std::string(1, said_unreadable);
+        return {std::string(1, said_unreadable), {}};
     }
     std::string said(1, said_read);
     if (is_in_maintenance(call, *configuration)) {
@@ -96,10 +112,15 @@ std::string read_policy(const ocf::Call& call)
     if (policy == "ignore" || policy == "freeze") {
         said += said_quorum_ignored;
     }
-    if (can_fence_by_lease(*configuration)) {
+    const auto lease = lease_policy_of(call, *configuration);
+    if (lease.has_device) {
         said += said_lease_device;
     }
-    return said;
+    if (lease.is_recorded) {
+        said += said_lease_recorded;
+    }
+    said.append(lease.nodes, said_node);
+    return {said, lease};
 }
 
 /// In the child, as a disk may hang. A process for each change would cost each host one more start
@@ -107,8 +128,12 @@ std::string read_policy(const ocf::Call& call)
 void read_on(int socket, const ocf::Call& call)
 {
     ConfigurationWatch configuration;
-    while (send_message(socket, read_policy(call))) {
-        configuration.wait();
+    for (auto read = read_policy(call); send_message(socket, read.said); read = read_policy(call)) {
+        // In maintenance the daemons may stop at any time, and it is too late to remove it then.
+        const bool may_record = read.lease.has_device && !read.lease.is_in_maintenance;
+        do {
+            update_lease_record(call, may_record, read.lease.is_recorded);
+        } while (!configuration.wait(Deadline::after(lease_record_interval)));
         while (::waitpid(-1, nullptr, WNOHANG) >
                0) { // those that have copied attributes into the notes
         }
@@ -124,11 +149,10 @@ bool is_server_left_alone(const ocf::Call& call)
            (is_in_maintenance(call, *configuration) || is_unmanaged(call, *configuration));
 }
 
-bool is_lease_wanted(const ocf::Call& call)
+std::optional<model::LeasePolicy> read_lease_policy(const ocf::Call& call)
 {
     const auto configuration = cluster::parse_cib(read_whole_file(mysql::configuration_file));
-    return configuration && can_fence_by_lease(*configuration) &&
-           !is_in_maintenance(call, *configuration) && !is_unmanaged(call, *configuration);
+    return configuration ? std::optional(lease_policy_of(call, *configuration)) : std::nullopt;
 }
 
 ClusterPolicy::ClusterPolicy(EventLoop& loop, const ocf::Call& call, Changes changes)
@@ -164,8 +188,13 @@ void ClusterPolicy::seen(const Message& message)
     if (said.starts_with(said_read)) {
         in_force_ = said.contains(said_maintenance);
         stops_without_quorum_ = !said.contains(said_quorum_ignored);
-        fences_by_lease_ = said.contains(said_lease_device);
         const bool unmanaged = said.contains(said_unmanaged);
+        lease_ = model::LeasePolicy{
+            .has_device = said.contains(said_lease_device),
+            .is_in_maintenance = in_force_ || unmanaged,
+            .is_recorded = said.contains(said_lease_recorded),
+            .nodes = static_cast<std::uint16_t>(std::ranges::count(said, said_node))};
+        changes_.read();
         if (std::exchange(unmanaged_, unmanaged) != unmanaged) {
             log::info(
                 cat("the cluster ", unmanaged ? "does not manage" : "manages", " the server"));

@@ -6,6 +6,7 @@
 // is read in advance: a failure report has no time to ask, and the cluster may be gone by then.
 #pragma once
 
+#include "lib/model/writer/host_lease.h"
 #include "ocf-agent/mond/child_task.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -17,14 +18,15 @@ namespace mmm::mond {
 /// Reads the configuration, so only for a child. True in maintenance and for an unmanaged resource.
 bool is_server_left_alone(const ocf::Call& call);
 
-/// Reads the configuration too. True if the cluster fences by leases, and manages this server.
-bool is_lease_wanted(const ocf::Call& call);
+/// Reads the configuration too. Returns nothing if it is unreadable.
+std::optional<model::LeasePolicy> read_lease_policy(const ocf::Call& call);
 
 class ClusterPolicy {
 public:
     struct Changes {
         std::function<void()> managed_again; ///< the resource was unmanaged until now
         std::function<void()> ordered;       ///< an operator's order for this host has changed
+        std::function<void()> read;          ///< the configuration was read
     };
 
     ClusterPolicy(EventLoop& loop, const ocf::Call& call, Changes changes);
@@ -41,8 +43,8 @@ public:
     /// True if no-quorum-policy stops the resources or ends the node.
     [[nodiscard]] bool stops_without_quorum() const { return stops_without_quorum_; }
 
-    /// Whether the cluster can fence its hosts by their leases; nothing before the first reading.
-    [[nodiscard]] std::optional<bool> fences_by_lease() const { return fences_by_lease_; }
+    /// Returns nothing before the first reading.
+    [[nodiscard]] std::optional<model::LeasePolicy> lease() const { return lease_; }
 
 private:
     void start_later();
@@ -55,7 +57,7 @@ private:
     bool in_force_ = false;
     bool unmanaged_ = false;
     bool stops_without_quorum_ = true;
-    std::optional<bool> fences_by_lease_;
+    std::optional<model::LeasePolicy> lease_;
 };
 
 } // namespace mmm::mond

@@ -40,18 +40,21 @@ ConfigurationWatch::ConfigurationWatch()
     }
 }
 
-void ConfigurationWatch::wait()
+bool ConfigurationWatch::wait(Deadline deadline)
 {
     if (!notices_.valid()) {
         pause_for(blind_interval);
-        return;
+        return true;
     }
     pollfd watched{notices_.get(), POLLIN, 0};
     do {
-        ::poll(&watched, 1, -1);
+        if (::poll(&watched, 1, static_cast<int>(deadline.remaining().count())) == 0) {
+            return false;
+        }
     } while (!take_notices_of(notices_, file_name));
     pause_for(configuration_watch_pause);
     static_cast<void>(take_notices_of(notices_, file_name)); // of changes that belonged together
+    return true;
 }
 
 } // namespace mmm::mond

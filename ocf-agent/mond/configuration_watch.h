@@ -4,6 +4,7 @@
 // change, and inotify(7) reports that.
 #pragma once
 
+#include "lib/base/deadline.h"
 #include "lib/base/fd.h"
 
 namespace mmm::mond {
@@ -13,8 +14,9 @@ public:
     /// If inotify is unavailable, that is logged and each wait ends after ten seconds.
     ConfigurationWatch();
 
-    /// Returns soon after a change, and only once for a burst of changes.
-    void wait();
+    /// Returns true soon after a change, and only once for a burst of changes. Returns false at the
+    /// deadline.
+    bool wait(Deadline deadline);
 
 private:
     Fd notices_;

@@ -102,7 +102,10 @@ Daemon::Daemon(ocf::Call call, ProcessLock lock)
     , log_disk_(loop_, settings_.disk_timeout, [this](const std::string& why) { disk_failed(why); })
     , ping_(loop_, settings_, [this](bool) { judge(); })
     , judging_(loop_, call_, settings_)
-    , policy_(loop_, call_, {[this] { report_.remind(); }, [this] { judge(); }})
+    , policy_(
+          loop_,
+          call_,
+          {[this] { report_.remind(); }, [this] { judge(); }, [this] { renewal_.share_policy(); }})
     , lease_(
           loop_,
           call_,
@@ -140,6 +143,7 @@ int Daemon::run()
     monitor_helper_.start();
     const bool in_order = loop_.run();
     const auto deadline = Deadline::after(farewell_budget);
+    renewal_.finish(deadline);
     report_.finish(deadline);
     judging_.finish(deadline);
     return in_order ? EXIT_SUCCESS : EXIT_FAILURE;
@@ -276,6 +280,7 @@ void Daemon::watch_executor()
 void Daemon::watch_executor(pid_t pid)
 {
     executor_ = process_handle(pid);
+    renewal_.set_has_pacemaker(true);
     if (!executor_.valid()) {
         executor_gone_.set({}, [this] { executor_ended(); });
         return;
@@ -294,6 +299,7 @@ void Daemon::watch_executor(pid_t pid)
 /// But a writer is not left behind open: either they are back soon, or it is closed.
 void Daemon::executor_ended()
 {
+    renewal_.set_has_pacemaker(false);
     if (!lease_.is_needed()) {
         log::info("pacemaker-execd has ended, so mmm_mond exits too");
         loop_.stop();

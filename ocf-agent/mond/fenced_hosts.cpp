@@ -27,6 +27,8 @@ namespace mmm::mond {
 namespace {
 
 constexpr std::chrono::seconds order_budget{5};
+/// A firewall reload can bring back the rules that were in force when the ruleset was saved.
+constexpr std::chrono::seconds stale_rules_interval{5};
 
 /// Under the lock, so that no action starts the receiver which has looked at the note before.
 Result<>
@@ -120,6 +122,10 @@ void FencedHostKeeper::keep_out(const std::vector<std::uint32_t>& members)
             has_rules_ = true; // the background process may have made them since the last look
         }
         is_any_out |= !host.address.empty();
+    }
+    if (clean_up_at_.passed()) {
+        clean_up_at_ = Deadline::after(stale_rules_interval);
+        has_rules_ = true;
     }
     if ((is_any_out || has_rules_) && mysql::keep_fenced_hosts_out(settings_.port, hosts_)) {
         has_rules_ = is_any_out;

@@ -4,6 +4,7 @@
 // both directions, and keeps to that.
 #pragma once
 
+#include "lib/base/deadline.h"
 #include "lib/model/writer/host_lease.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
@@ -31,6 +32,7 @@ private:
     const mysql::Settings& settings_;
     model::FencedHosts hosts_;
     bool has_rules_ = false;
+    Deadline clean_up_at_ = Deadline::after({});
 };
 
 } // namespace mmm::mond

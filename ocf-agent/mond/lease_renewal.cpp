@@ -5,6 +5,7 @@
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
+#include "lib/base/wait.h"
 #include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -30,17 +31,41 @@ LeaseRenewal::LeaseRenewal(
 {
 }
 
+void LeaseRenewal::share_policy()
+{
+    if (!shared_) {
+        return;
+    }
+    // Until the configuration is read, the host keeps a lease that it has, and takes no new one.
+    auto policy = policy_.lease().value_or(model::LeasePolicy{.is_recorded = true});
+    policy.has_pacemaker = has_pacemaker_;
+    *shared_ = policy;
+}
+
+void LeaseRenewal::set_has_pacemaker(bool has_pacemaker)
+{
+    has_pacemaker_ = has_pacemaker;
+    share_policy();
+}
+
+void LeaseRenewal::finish(Deadline deadline)
+{
+    if (task_.running() && shared_->load().is_in_maintenance) {
+        set_has_pacemaker(false);
+        wait_for(deadline, std::chrono::milliseconds(10), [this] {
+            return !mysql::read_host_lease(settings_.resource).is_held();
+        });
+    }
+}
+
 void LeaseRenewal::look()
 {
     next_.set_next(2 * model::renewal_interval, [this] { look(); });
-    const auto is_held = [this] { return mysql::read_host_lease(settings_.resource).is_held(); };
-    const auto has_device = policy_.fences_by_lease();
-    if (!is_wanted_) {
+    if (!shared_ || task_.running()) {
         return;
     }
-    *is_wanted_ =
-        (has_device ? *has_device : is_held()) && !policy_.in_force() && !policy_.unmanaged();
-    if (task_.running() || (has_device != true && !is_held())) {
+    share_policy();
+    if (!shared_->load().has_device && !mysql::read_host_lease(settings_.resource).is_held()) {
         return;
     }
     log::failure(task_.begin(
@@ -50,7 +75,7 @@ void LeaseRenewal::look()
             ::close_range(STDERR_FILENO + 1, ~0U, 0);
             log::open_again();
             make_haste();
-            keep_host_lease(call_, settings_, [this] { return is_wanted_->load(); });
+            keep_host_lease(call_, settings_, [this] { return shared_->load(); });
         },
         [](const Message&) {}));
 }
@@ -60,8 +85,8 @@ void keep_lease_of_start(const ocf::Call& call)
     const Fd agent = process_handle(::getppid());
     const auto settings = mysql::settings_of(call.parameters);
     auto stamp = mysql::configuration_stamp();
-    bool is_wanted = is_lease_wanted(call);
-    if (!is_wanted) {
+    auto policy = read_lease_policy(call).value_or(model::LeasePolicy());
+    if (!policy.has_device) {
         return;
     }
     make_haste();
@@ -70,15 +95,15 @@ void keep_lease_of_start(const ocf::Call& call)
         settings,
         [&] {
             if (const auto now = mysql::configuration_stamp(); std::exchange(stamp, now) != now) {
-                is_wanted = is_lease_wanted(call);
+                policy = read_lease_policy(call).value_or(policy);
             }
-            return is_wanted;
+            return policy;
         },
         [&] {
             return !ends_by(agent, Deadline::after({})) ||
                    mysql::is_still_starting(settings.resource) || mysql::find_server(settings);
         });
-    mysql::give_up_lease(settings.resource, settings.port, true);
+    mysql::give_up_lease(settings.resource, settings.port);
 }
 
 } // namespace mmm::mond

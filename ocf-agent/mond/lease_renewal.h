@@ -25,19 +25,31 @@ public:
 
     void start() { look(); }
 
+    /// Passes the present policy on to the child.
+    void share_policy();
+
+    void set_has_pacemaker(bool has_pacemaker);
+
+    /// In maintenance no monitor starts the daemon again, so this waits until the lease is given
+    /// up.
+    void finish(Deadline deadline);
+
 private:
     void look();
 
     const ocf::Call& call_;
     const mysql::Settings& settings_;
     const ClusterPolicy& policy_;
-    SharedMemory<std::atomic<bool>> is_wanted_ = share_memory<std::atomic<bool>>();
+    using SharedPolicy = std::atomic<model::LeasePolicy>;
+    static_assert(SharedPolicy::is_always_lock_free);
+    SharedMemory<SharedPolicy> shared_ = share_memory<SharedPolicy>();
+    bool has_pacemaker_ = true;
     ChildTask task_;
     Timer next_;
 };
 
-/// Renews the lease while the server starts, until the agent replaces this process by the daemon.
-/// Returns if the cluster wants no lease, or if the start has left no server.
+/// Renews the lease while the server starts or stops, until the agent ends this process. Returns if
+/// the cluster wants no lease, or if the action has left no server.
 void keep_lease_of_start(const ocf::Call& call);
 
 } // namespace mmm::mond

@@ -6,19 +6,24 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/corosync_nodes.h"
 #include "lib/cluster/corosync_times.h"
 #include "lib/cluster/membership.h"
 #include "lib/cluster/process_group.h"
 #include "lib/node/client_hold.h"
 #include "ocf-agent/mond/fenced_hosts.h"
 #include "ocf-agent/mond/fenced_server.h"
+#include "ocf-agent/mond/rejoin_guard.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <utility>
 
 namespace mmm::mond {
@@ -39,25 +44,38 @@ constexpr std::chrono::seconds time_for_a_stop{30};
 
 class LeaseRounds {
 public:
-    LeaseRounds(const ocf::Call& call, const mysql::Settings& settings)
+    LeaseRounds(
+        const ocf::Call& call,
+        const mysql::Settings& settings,
+        const std::function<model::LeasePolicy()>& read_policy)
         : call_(call)
         , settings_(settings)
+        , read_policy_(read_policy)
         , lease_(mysql::read_host_lease(settings.resource))
         , fenced_(call, settings)
         , stopper_(call, settings)
     {
+        follow_policy();
         enforce(); // before the first renewal, which tells the others whether there is a lease
     }
 
-    void go_round(bool is_wanted)
+    void go_round()
     {
         const auto next = Deadline::after(model::renewal_interval);
-        const auto done = connect() ? talk(is_wanted, next) : Result<>();
-        if (!done) {
-            lease_.end("Corosync has ended");
+        follow_policy();
+        if (connect() && !talk(next)) {
+            follow_policy();
+            lease_.lose_contact("Corosync has ended", !policy_.has_pacemaker, uptime_ms());
             group_.reset();
             membership_.reset();
+            heard_ = {};
+            unfenced_.clear();
             is_quorate_ = false;
+        }
+        // A Corosync that was killed leaves its file, and the others then take this host for lost.
+        if (lease_.maintenance.may_drop_lease && lease_.ended.empty() && !policy_.is_recorded &&
+            (group_ || ::access(cluster::corosync_pid_file, F_OK) != 0)) {
+            serve_without_lease();
         }
         if (!group_) {
             enforce();
@@ -66,6 +84,12 @@ public:
     }
 
 private:
+    void follow_policy()
+    {
+        policy_ = read_policy_();
+        lease_.follow(policy_, members_.size());
+    }
+
     bool connect()
     {
         if (!group_) {
@@ -82,9 +106,9 @@ private:
         return group_.has_value();
     }
 
-    Result<> talk(bool is_wanted, Deadline next)
+    Result<> talk(Deadline next)
     {
-        const auto renewed = renew(is_wanted, Deadline::after(longest_renewal));
+        const auto renewed = renew(Deadline::after(longest_renewal));
         RETURN_IF_ERROR(renewed);
         if (*renewed || enforce_at_.passed()) {
             enforce();
@@ -109,29 +133,48 @@ private:
         }
     }
 
-    /// False if no messages pass. The others hear of a lease only once the kernel has its rules,
-    /// and of its end before those are removed.
-    Result<bool> renew(bool is_wanted, Deadline deadline)
+    /// The others hear of a lease only once the kernel has its rules, or the configuration says
+    /// that this host starts no server without them. They hear of its end before those are removed.
+    [[nodiscard]] LeaseMessage renewal(bool is_wanted) const
+    {
+        const bool is_enforced = lease_.is_held() ? lease_.is_enforced : policy_.is_recorded;
+        return {
+            .kind =
+                lease_.is_suspended ? LeaseMessage::Kind::suspension : LeaseMessage::Kind::renewal,
+            .host = call_.environment.node,
+            .time_ms = is_wanted && is_enforced ? length_.count() : 0,
+            .ring = lease_.ring,
+            .unfenced = unfenced_};
+    }
+
+    /// False if no messages pass.
+    Result<bool> renew(Deadline deadline)
     {
         const auto asked_ms = uptime_ms();
-        const bool claims = is_wanted && is_enforced_;
-        const LeaseMessage renewal{
-            .host = call_.environment.node, .time_ms = claims ? length_.count() : 0};
+        const bool is_wanted = lease_.is_wanted(policy_);
         const bool is_silent = !lease_.ended.empty() || (is_wanted && length_.count() == 0);
-        const auto passes = group_->passes_messages(deadline, is_silent ? "?" : renewal.to_text());
+        const auto passes =
+            group_->passes_messages(deadline, is_silent ? "?" : renewal(is_wanted).to_text());
         RETURN_IF_ERROR(passes);
         // Afterwards, so that these members are those that have passed the messages.
         RETURN_IF_ERROR(listen());
-        if (!*passes || !is_quorate_ || is_silent) {
+        if (!*passes || !is_quorate_ || is_silent || lease_.is_suspended || !lease_.ended.empty()) {
             return *passes;
         }
         if (is_wanted) {
             lease_.renew(asked_ms, length_);
-        } else if (lease_.is_held() && lease_.ended.empty()) {
-            log::notice("the server answers without a lease from now on");
-            give_up(false);
+            peers_ = members_;
+            std::erase(peers_, group_->own_node());
+        } else if (lease_.is_held()) {
+            serve_without_lease();
         }
         return true;
+    }
+
+    void serve_without_lease()
+    {
+        log::notice("the server now answers without a host lease, so the lease cannot fence it");
+        give_up(false);
     }
 
     Result<> listen()
@@ -158,14 +201,46 @@ private:
 
     Result<> hear(const LeaseMessage& message, const cluster::ProcessGroup::Message& sent)
     {
-        if (message.kind == LeaseMessage::Kind::renewal) {
-            heard_.hear(
-                sent.node, std::chrono::milliseconds(message.time_ms.value_or(0)), sent.at_ms);
+        switch (message.kind) {
+        case LeaseMessage::Kind::renewal:
+            hear_renewal(message, sent);
+            [[fallthrough]];
+        case LeaseMessage::Kind::suspension:
+            if (message.ring == lease_.ring && message.unfenced.contains(group_->own_node())) {
+                lease_.maintenance.confirmations.insert(sent.node);
+            }
+            break;
+        case LeaseMessage::Kind::revocation:
+            if (message.node == group_->own_node()) {
+                is_revoked_ = true;
+                lease_.end("the cluster has revoked this host's lease");
+                enforce();
+            }
+            break;
+        case LeaseMessage::Kind::order:
+            unfenced_.erase(message.node);
+            [[fallthrough]];
+        case LeaseMessage::Kind::question:
+            return answer_fence_agent(message);
+        case LeaseMessage::Kind::answer:
+            break;
         }
-        if (message.kind != LeaseMessage::Kind::question &&
-            message.kind != LeaseMessage::Kind::order) {
-            return {};
+        return {};
+    }
+
+    void hear_renewal(const LeaseMessage& message, const cluster::ProcessGroup::Message& sent)
+    {
+        const std::chrono::milliseconds length(message.time_ms.value_or(0));
+        heard_.hear(sent.node, length, sent.at_ms);
+        if (length.count() == 0) {
+            lease_.maintenance.is_withdrawing |= lease_.maintenance.is_on;
+        } else if (message.ring == lease_.ring) { // not one that a frozen host has had in its queue
+            unfenced_.insert(sent.node);
         }
+    }
+
+    Result<> answer_fence_agent(const LeaseMessage& message)
+    {
         LeaseMessage answer{
             .kind = LeaseMessage::Kind::answer,
             .host = call_.environment.node,
@@ -177,6 +252,8 @@ private:
             return {};
         } else if (const auto left = heard_.left_of(message.node, uptime_ms())) {
             answer.time_ms = left->count();
+        } else if (heard_.has_withdrawn(message.node)) {
+            answer.refusal = "it was serving without a lease";
         }
         RETURN_IF_ERROR(group_->send(answer.to_text()));
         return {};
@@ -193,7 +270,7 @@ private:
         // First, so that no rules are left without a note.
         const auto noted = mysql::note_host_lease(settings_.resource, lease_);
         const auto enforced = noted ? mysql::enforce_lease(settings_, lease_) : noted;
-        is_enforced_ = enforced.has_value();
+        lease_.is_enforced = enforced.has_value();
         protect(lease_.is_overdue(uptime_ms()));
         report(enforced);
         const auto server = lease_.ended.empty() ? std::nullopt : mysql::find_server(settings_);
@@ -210,8 +287,9 @@ private:
     /// Only while needed: a site that saves its ruleset with this table could not load it again.
     void protect(bool is_needed)
     {
-        if (is_enforced_ && is_needed) {
-            is_protected_ = mysql::protect_lease(settings_, lease_) || is_protected_;
+        if (lease_.is_enforced && is_needed) {
+            is_protected_ =
+                mysql::protect_lease(settings_, lease_, !is_protected_) || is_protected_;
         } else if (is_protected_) {
             is_protected_ = !mysql::protect_lease(settings_, std::nullopt);
         }
@@ -236,6 +314,10 @@ private:
                 cat(lease_.ended,
                     ": the host may have been fenced, so it stops its server, and stays out of the "
                     "cluster until that is done"));
+            // After a revocation the others must first notice that this host has left, and fence
+            // it.
+            guard_rejoin(
+                settings_.port, peers_, is_revoked_ ? 3 * length_ : std::chrono::milliseconds());
         }
         const bool has_run_out = lease_.left(uptime_ms()).count() == 0;
         if (std::exchange(had_run_out_, has_run_out) == has_run_out || !lease_.ended.empty()) {
@@ -253,29 +335,34 @@ private:
     {
         const auto removed = mysql::remove_lease_rules(
             settings_.port, has_ended, Deadline::after(std::chrono::seconds(2)));
-        if (removed || !is_enforced_) {
+        if (removed || !lease_.is_enforced) {
             protect(false);
-            lease_ = {.ring = lease_.ring};
-            is_enforced_ = had_run_out_ = has_told_end_ = false;
+            lease_ = {
+                .ring = lease_.ring, .maintenance = {.is_withdrawing = lease_.maintenance.is_on}};
+            is_revoked_ = had_run_out_ = has_told_end_ = false;
             log::failure(mysql::note_host_lease(settings_.resource, lease_));
         }
     }
 
     const ocf::Call& call_;
     const mysql::Settings& settings_;
+    const std::function<model::LeasePolicy()>& read_policy_;
+    model::LeasePolicy policy_;
     model::HostLease lease_;
     model::HeardLeases heard_;
+    std::set<std::uint32_t> unfenced_;
     FencedHostKeeper fenced_;
     FencedServerStopper stopper_;
     std::optional<cluster::Membership> membership_;
     std::optional<cluster::ProcessGroup> group_;
     std::vector<std::uint32_t> members_;
+    std::vector<std::uint32_t> peers_; ///< the other members at the last renewal
     bool is_quorate_ = false;
     std::chrono::milliseconds length_{lease_.length_ms};
     Deadline timing_at_ = Deadline::after({});
     Deadline enforce_at_ = Deadline::after({});
     Deadline unstopped_at_ = Deadline::after(time_for_a_stop);
-    bool is_enforced_ = false;
+    bool is_revoked_ = false;
     bool is_protected_ = false;
     std::optional<std::string> trouble_;
     bool had_run_out_ = false;
@@ -287,11 +374,11 @@ private:
 void keep_host_lease(
     const ocf::Call& call,
     const mysql::Settings& settings,
-    const std::function<bool()>& is_wanted,
+    const std::function<model::LeasePolicy()>& read_policy,
     const std::function<bool()>& goes_on)
 {
-    for (LeaseRounds rounds(call, settings); goes_on();) {
-        rounds.go_round(is_wanted());
+    for (LeaseRounds rounds(call, settings, read_policy); goes_on();) {
+        rounds.go_round();
     }
 }
 

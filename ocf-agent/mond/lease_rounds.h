@@ -4,6 +4,7 @@
 // of the other hosts, and answers fence_mmm_lease. lib/model/writer/host_lease.h decides.
 #pragma once
 
+#include "lib/model/writer/host_lease.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -12,11 +13,11 @@
 namespace mmm::mond {
 
 /// For a process of its own, because Corosync's library may hang. Returns when `goes_on` is false.
-/// While `is_wanted` is false the host serves without a lease, once it has told the others so.
+/// If the policy wants no lease, the host serves without one, once it has told the others so.
 void keep_host_lease(
     const ocf::Call& call,
     const mysql::Settings& settings,
-    const std::function<bool()>& is_wanted,
+    const std::function<model::LeasePolicy()>& read_policy,
     const std::function<bool()>& goes_on = [] { return true; });
 
 } // namespace mmm::mond

@@ -119,7 +119,8 @@ Result<> begin_lease(const ocf::Call& call)
     const Fd process = process_handle(*started);
     if (!wait_for(call.deadline.within(first_lease_budget), 5 * poll_pause, [&] {
             return ends_by(process, Deadline::after({})) ||
-                   read_host_lease(resource).left(uptime_ms()).count() > 0;
+                   (ProcessLock::holder(mond_lock_path(resource)) &&
+                    read_host_lease(resource).left(uptime_ms()).count() > 0);
         })) {
         return Error{
             Errc::timeout,

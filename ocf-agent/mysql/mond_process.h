@@ -26,8 +26,9 @@ constexpr const char* start_lease_name = "mmm-start-lease";
 /// Longer than Corosync can pause for the loss of another host.
 constexpr std::chrono::seconds first_lease_budget{40};
 
-/// For a start, before the server runs: a host without a lease cannot be fenced by it. Returns when
-/// the host has a lease or needs none. Errors: timeout.
+/// Starts a process that renews the host lease while the server starts or stops, because a host
+/// without a lease cannot be fenced by it. Returns when the host has a lease or needs none.
+/// Errors: timeout.
 Result<> begin_lease(const ocf::Call& call);
 
 /// Starts the daemon with this call's environment unless it is running. A daemon whose program was

@@ -4,6 +4,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
+#include "lib/node/client_hold.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/awaited_data.h"
@@ -12,6 +13,7 @@
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_look.h"
+#include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/unfinished_work.h"
@@ -65,6 +67,20 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
         cat("the server has to start anew, because ", lease.ended));
 }
 
+/// No stop follows a probe that finds no server, so the probe removes rules that nobody renews.
+void remove_stale_lease(const ocf::Call& call, const Settings& settings)
+{
+    const auto lease = read_host_lease(settings.resource);
+    if (!lease.is_held()) {
+        // The boot may have loaded a saved ruleset with our tables. Without nftables there are
+        // none.
+        static_cast<void>(
+            remove_lease_rules(settings.port, false, call.deadline.within(tool_budget)));
+    } else if (lease.left(uptime_ms()).count() == 0) {
+        give_up_lease(settings.resource, settings.port);
+    }
+}
+
 } // namespace
 
 ocf::Outcome monitor(const ocf::Call& call)
@@ -89,8 +105,8 @@ ocf::Outcome monitor(const ocf::Call& call)
     if (!pid) {
         if (!probe) {
             note_silence(call, settings);
-        } else if (read_host_lease(settings.resource).left(uptime_ms()).count() == 0) {
-            give_up_lease(settings.resource, settings.port, true); // no stop will follow
+        } else {
+            remove_stale_lease(call, settings);
         }
         return Outcome::of(ExitCode::not_running);
     }

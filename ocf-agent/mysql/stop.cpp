@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/server/stop_hazard.h"
@@ -239,9 +240,12 @@ ocf::Outcome stop(const ocf::Call& call)
     if (auto ended = end_mond(call.environment.resource, call.deadline); !ended) {
         log::warning(ended.error().message);
     }
-    give_up_lease(settings.resource, settings.port, false);
     log::failure(end_background_start(call.environment.resource, call.deadline));
     const auto pid = find_server(settings);
+    // The other hosts count on the lease for as long as the server runs, also if this stop fails.
+    if (pid && read_host_lease(settings.resource).left(uptime_ms()).count() > 0) {
+        log::failure(begin_lease(call));
+    }
     judge_stop(call, settings, pid.has_value());
     const auto had = pid ? last_word(call, settings, *pid) : std::nullopt;
     const bool has_writer = !read_agent_state(settings.resource).role.writer.empty();
@@ -253,7 +257,8 @@ ocf::Outcome stop(const ocf::Call& call)
     if (auto ended = end_all(call, settings, pid, when_slow); !ended) {
         return ocf::Outcome::failure(std::move(ended).error().during("could not stop the server"));
     }
-    give_up_lease(settings.resource, settings.port, true);
+    log::failure(end_mond(settings.resource, call.deadline)); // it has only renewed the lease
+    give_up_lease(settings.resource, settings.port);
     if (!pid) {
         look_for_defect_of_data(call, settings);
     } else if (!is_still_stopping(settings.resource)) {

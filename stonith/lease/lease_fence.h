@@ -8,10 +8,14 @@
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/term/writer_record.h"
 
+#include <chrono>
 #include <optional>
 #include <string>
 
 namespace mmm::fence {
+
+/// Returns the length of a host lease with Corosync's present timing. Errors: tool_failed.
+Result<std::chrono::milliseconds> read_lease_length();
 
 /// For one database, whose last term is `last`. Errors: refused or timeout, with the reason why the
 /// host cannot be taken for fenced; those of Corosync.

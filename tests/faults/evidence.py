@@ -16,7 +16,7 @@ CRASHED = re.compile(r"(?:mysql|writer|reader(?::\d+)?)_[a-z]+_\d+\b.*signal (?:
 SECTIONS = ("constraints", "resources", "crm_config", "nodes")
 # Records, not settings. mmm-settings rightly stays after a scenario has put back the option file of a running server.
 CHANGING = ("mmm-writer", "mmm-back", "mmm-compared", "mmm-epoch", "mmm-term", "mmm-kept", "mmm-events",
-            "mmm-highest", "mmm-old-data", "mmm-reason", "mmm-why", "mmm-settings",
+            "mmm-highest", "mmm-leased", "mmm-old-data", "mmm-reason", "mmm-why", "mmm-settings",
             "last-lrm-refresh", "cib-last-written")
 
 

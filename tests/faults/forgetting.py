@@ -9,7 +9,7 @@ import re
 import shutil
 import time
 
-from faults import evidence, known_faults
+from faults import evidence
 from faults.configuration_copies import record_of
 from faults.everyday.backups import held, hold
 from faults.host import leave_the_last_writes_in_the_slaves_relay_log, lose_what_was_not_synced, switch_on
@@ -130,8 +130,7 @@ def failover_after_a_restored_configuration(scene):
     await_two_copies(scene)
 
 
-@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=69, stops_writes=ONLY_COPY,
-          known_fault=known_faults.COLD_START)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=69, stops_writes=ONLY_COPY)
 def no_notes_after_a_power_cut(scene):
     """The writer and the only replica with the last commits lose their power, and that replica boots without its notes.
     The other master is refused until the writer is back."""
@@ -179,8 +178,7 @@ def full_system_disk_stops_acknowledgements(scene):
     scene.wait_for(f"status not to name {NOTES}", lambda: not is_told(), 60)
 
 
-@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=30, stops_writes=ONLY_COPY,
-          known_fault=known_faults.COLD_START)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=30, stops_writes=ONLY_COPY)
 def full_system_disk_hides_a_power_cut(scene):
     """A former writer cannot write its notes, and it alone receives when both masters lose their power. It boots first:
     it has acknowledged nothing, or is refused until the writer is back."""

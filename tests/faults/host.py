@@ -4,7 +4,6 @@
 import contextlib
 import os
 
-from faults import known_faults
 from faults.forecasts import forecasts
 from faults.process import SERVERS
 from faults.scenario import BOTH, BY_SWITCH, FIRST_READY, LOSSLESS, MYSQL, ONLY_COPY, Either, enter_again, scenario
@@ -94,7 +93,7 @@ def power_off_all(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=78, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
+@scenario(moves=1, servers=BOTH, longest=78, lab=SYNCED_RELAY_LOG)
 def cold_start_without_the_last_writer(scene):
     """All lose their power, with sync_relay_log=1; the last writer stays away: the others know together that nothing is missing, and serve."""
     for node in scene.nodes:
@@ -105,7 +104,7 @@ def cold_start_without_the_last_writer(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=0, servers=BOTH, longest=61, known_fault=known_faults.COLD_START)
+@scenario(moves=0, servers=BOTH, longest=61)
 def cold_start_without_the_other_master(scene):
     """All lose their power; the other master stays away: the last writer opens again, acknowledged by the slave."""
     for node in scene.nodes:
@@ -116,7 +115,7 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=1, servers=BOTH, longest=23, lab=SYNCED_RELAY_LOG, known_fault=known_faults.COLD_START)
+@scenario(moves=1, servers=BOTH, longest=23, lab=SYNCED_RELAY_LOG)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
     forecasts(scene, "stops", scene.writer_, "slave1", quorum=False)
@@ -129,7 +128,7 @@ def power_off_writer_and_slave(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(longest=41, known_fault=known_faults.COLD_START)
+@scenario(longest=41)
 def power_off_both_replicas(scene):
     """The writer alone is left, without quorum and without anybody who acknowledges: it closes."""
     forecasts(scene, "stops", scene.other, "slave1", quorum=False)
@@ -191,8 +190,7 @@ def a_replica_loses_what_was_not_synced(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=53, stops_writes=ONLY_COPY,
-          known_fault=known_faults.COLD_START)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=53, stops_writes=ONLY_COPY)
 def writer_and_replica_lose_what_was_not_synced(scene):
     """The writer and the only replica that has acknowledged the last writes lose their power together. The other master is refused
     until the writer is back, and nothing is missing."""
@@ -264,7 +262,7 @@ def replicas_cannot_read_their_source(scene):
         scene.wait_for(f"the end of the doubt about {node}", lambda node=node: not scene.attribute(node, "mmm-unproven-mysql"))
 
 
-@scenario(moves=Either(0, 1, FIRST_READY), longest=44, stops_writes=ONLY_COPY, known_fault=known_faults.COLD_START)
+@scenario(moves=Either(0, 1, FIRST_READY), longest=44, stops_writes=ONLY_COPY)
 def the_only_acknowledging_replica_cannot_read_its_source(scene):
     """The last writes are in the slave's relay log alone when it loses its power with the writer, and its master.info or
     relay-log.info is empty afterwards: the other master gets these writes, or is refused until the last writer is back."""

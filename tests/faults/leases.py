@@ -17,7 +17,7 @@ by_lease = functools.partial(scenario, cancel_ms=CANCEL_MS, servers=BOTH)
 
 
 def await_leases(scene):
-    """A host that has just started needs a second until the others have heard of its lease."""
+    """A host that has just started needs a second until the others know of its lease."""
     for node in scene.nodes:
         scene.wait_for(f"the lease of {node}", lambda node=node: "expires" in scene.shell(node, "nft list ruleset"))
     scene.writes_for(1)
@@ -169,7 +169,6 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
         scene.shell(writer, work)
         scene.writes_for(5)
     scene.shell(writer, "pcs property set maintenance-mode=true")
-    scene.wait_for("the end of the lease", lambda: "mmm_lease" not in scene.shell(writer, "nft list tables"))
     scene.shell(writer, "systemctl stop pacemaker corosync", within=120)
     scene.writes_for(6)
     scene.shell(writer, "systemctl start corosync pacemaker", within=120)

@@ -79,7 +79,7 @@ def cut_the_writers_ring(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=7, timeouts=True, known_fault=known_faults.CUT_BETWEEN_HOSTS)
+@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=7, timeouts=True)
 def two_hosts_do_not_reach_each_other(scene):
     """Writer and other master are cut from each other, the slave reaches both: one of them goes on."""
     scene.net(scene.writer_, "cut-from", scene.other)

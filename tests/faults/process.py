@@ -3,7 +3,6 @@
 """Servers and daemons are killed, stopped and frozen."""
 import re
 
-from faults import known_faults
 from faults.scenario import AT_A_RANDOM_MOMENT, BOTH, BY_SWITCH, Either, scenario
 from faults.scene import LabError
 
@@ -193,7 +192,7 @@ def kill_the_attribute_daemon(scene):
     kill_daemon(scene, "pacemaker-attrd")
 
 
-@scenario(longest=3, known_fault=known_faults.DECLINED_FENCING)
+@scenario(longest=3)
 def kill_the_configuration_daemon(scene):
     """SIGKILL to pacemaker-based, which has the CIB; where Pacemaker does not start its daemons again, the host is restarted."""
     host = scene.writer_

@@ -6,7 +6,7 @@ import math
 import time
 from collections.abc import Callable
 
-from faults import known_faults, mix_plan, ordinary_site
+from faults import mix_plan, ordinary_site
 from faults.lasting_faults import RESUME_SECONDS
 from faults.mix_hands import FAILURES, Hands, NotNow, Remedy
 from faults.mix_rule import Situation, hosts_of
@@ -223,7 +223,5 @@ def mix(scene: Scene) -> None:
                           "flaps": situation.may_flap}
 
 
-KNOWN = ((3, known_faults.NETWORK_OUTAGE),)
-RANDOM = Scenario("random-mix", mix, "random", moves=ANY, longest=600.0, timeouts=True, fails_promotions=True,
-                  known_fault_by_seed=KNOWN)
+RANDOM = Scenario("random-mix", mix, "random", moves=ANY, longest=600.0, timeouts=True, fails_promotions=True)
 RANDOM_AT_FULL_LOAD = dataclasses.replace(RANDOM, name="random-mix-at-full-load", at_full_load=True)

@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Disks, processors and connections run out."""
-from faults import known_faults
 from faults.scenario import BOTH, scenario
 
 SMALL = "/var/lib/mysql"
@@ -98,7 +97,7 @@ def a_slaves_disk_stalls(scene):
     scene.wait_back("slave1")
 
 
-@scenario(moves=2, servers=BOTH, longest=9, known_fault=known_faults.DECLINED_FENCING)
+@scenario(moves=2, servers=BOTH, longest=9)
 def the_writers_disk_fails(scene):
     """The writer's disk refuses every write, and has lost what was not synced: another one writes; repaired, the host serves."""
     scene.own_disk(scene.other)

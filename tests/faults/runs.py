@@ -79,8 +79,6 @@ class Lane:
         self._has_site = has_site
 
     def run(self, scenario, server, seed):
-        known_fault = dict(scenario.known_fault_by_seed).get(seed, scenario.known_fault)
-        scenario = dataclasses.replace(scenario, known_fault=known_fault)
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
         folder = tempfile.mkdtemp(prefix="mmm-faults-")
         began, cpu_before = time.monotonic(), machine.lane_cpu_seconds()
@@ -93,7 +91,7 @@ class Lane:
             with open(os.path.join(folder, "traceback"), "w", encoding="utf-8") as file:
                 traceback.print_exc(file=file)
         run.seconds, run.cpu_seconds = time.monotonic() - began, machine.lane_cpu_seconds() - cpu_before
-        run.excuse = known_fault if invariants.is_excused(run.broken, scenario, run.was_verified) else ""
+        run.excuse = scenario.known_fault if invariants.is_excused(run.broken, scenario, run.was_verified) else ""
         if run.broken or run.failed_promotions:
             self._keep(run, folder)
         if scenario.spoils or not invariants.leave_the_cluster_whole(run.broken):

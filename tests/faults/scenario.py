@@ -52,7 +52,6 @@ class Scenario:
     flaps: bool = False         # a host fails so often that an operator has to set it online
     stops_writes: str = ""      # why writes rightly wait for the repair, although only a minority has a fault
     known_fault: str = ""       # of the product, by which this scenario fails
-    known_fault_by_seed: tuple = ()  # (seed, fault), where the seed decides what happens
     has_site: bool = False      # the cluster holds the schema of ordinary_site.py, too
     two_by_hand: bool = False   # a second server is opened by hand: only whom clients reach counts
     timeouts: bool = False      # an action may meet its time-out: something is frozen

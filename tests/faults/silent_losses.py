@@ -5,7 +5,6 @@ import contextlib
 import shutil
 import subprocess
 
-from faults import known_faults
 from faults.commits import highest_gtid_number
 from faults.host import switch_on
 from faults.outsider import outsider
@@ -178,7 +177,7 @@ def a_flush_on_a_lost_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True, known_fault=known_faults.COLD_START)
+@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True)
 def a_writer_without_state_files(scene):
     """The new writer cannot write to /var/lib/mmm-ha. Then both masters lose power, and only the writer returns."""
     for node in (scene.other, scene.writer_):  # its files may tell of a loss in an earlier scenario, until it opens

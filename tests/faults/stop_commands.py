@@ -3,7 +3,8 @@
 """The commands that stop a server on purpose. A scenario that types one has declared that restart. Pure."""
 import re
 
-OF_A_NAMED_HOST = re.compile(r"mmm_clone (\w+)|pcs node standby (\w+)|crm_standby --node (\w+) --update on"
+OF_A_NAMED_HOST = re.compile(r"mmm_clone (\w+)|pcs node standby (\w+)|pcs stonith fence (\w+)"
+                             r"|crm_standby --node (\w+) --update on"
                              r"|mmm_control (?:--strict )?restart (\w+)")
 OF_ALL_HOSTS = re.compile(r"mmm_control (?:--strict )?restart --all|pcs resource (?:restart|disable) mysql")
 OF_THIS_HOST = re.compile(r"systemctl stop (?:pacemaker|corosync)|pacemakerd --shutdown")

@@ -6,7 +6,6 @@ import contextlib
 import re
 import time
 
-from faults import known_faults
 from faults.commits import metric
 from faults.host import switch_on
 from faults.scenario import ANY, BOTH, BY_SWITCH, FIRST_READY, LOSSLESS, ONLY_COPY, OWN_TOKEN, Either, enter_again
@@ -260,8 +259,7 @@ LOSE_A_LONE_WRITER = (lose_the_writer_before_the_replica_has_caught_up, lose_the
 WITH_A_VOTER = (
     (cut_off_the_writer, {"moves": 1, "longest": 60, "timeouts": True, "spoils": True, "lab": VOTER_AND_OWN_TOKEN}),
     (the_agent_is_killed_between_the_steps, {"longest": 9}),
-    (a_host_has_not_confirmed, {"longest": 23, "timeouts": True, "stops_writes": "the writer may not go on alone",
-                                "known_fault": known_faults.DECLINED_FENCING}),
+    (a_host_has_not_confirmed, {"longest": 23, "timeouts": True, "stops_writes": "the writer may not go on alone"}),
 )
 
 for prefix, vote, own in (("two-servers-and-a-voter", "voter", WITH_A_VOTER), ("two-servers-and-a-device", "device", ())):

@@ -8,6 +8,7 @@
 #include "lib/cluster/membership.h"
 #include "lib/node/client_hold.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mond/rejoin_guard.h"
 #include "stonith/lease/lease_fence.h"
 #include "tests/simulation/world.h"
 
@@ -28,10 +29,11 @@ mmm::model::ClusterView view_for_fencing()
     auto& database = view.configuration.resources.emplace_back();
     database.id = world().rules.resource;
     database.parameters = world().rules.parameters;
-    const auto gone = world().attribute("gone");
-    for (const auto& host : world().hosts) {
-        view.configuration.permanent_attributes[host->name][gone] =
-            world().attributes.permanent(host->name, gone);
+    for (const auto& name : {world().attribute("gone"), world().attribute("leased")}) {
+        for (const auto& host : world().hosts) {
+            view.configuration.permanent_attributes[host->name][name] =
+                world().attributes.permanent(host->name, name);
+        }
     }
     return view;
 }
@@ -63,6 +65,13 @@ std::uint32_t node_id(const Host& host)
     const auto& hosts = world().hosts;
     const auto place = std::ranges::find(hosts, &host, &std::unique_ptr<Host>::get);
     return static_cast<std::uint32_t>(place - hosts.begin()) + 1;
+}
+
+mmm::model::LeasePolicy lease_policy()
+{
+    const auto record =
+        world().attributes.permanent(world().here().name, world().attribute("leased"));
+    return {.has_device = true, .is_recorded = !record.empty()};
 }
 
 bool try_lease(Host& executor, const Host& target)
@@ -120,6 +129,11 @@ Result<ProcessGroup> ProcessGroup::join(const std::string& name, Hears hears)
         world().listeners.push_back(member->listener);
     }
     return ProcessGroup(std::move(member));
+}
+
+std::uint32_t ProcessGroup::own_node() const
+{
+    return simulation::node_id(*member_->listener->host);
 }
 
 void ProcessGroup::wait(Deadline deadline) const
@@ -228,8 +242,10 @@ Result<> enforce_lease(const Settings& /*settings*/, const model::HostLease& lea
 }
 
 /// No simulated firewall is reloaded.
-Result<>
-protect_lease(const Settings& /*settings*/, const std::optional<model::HostLease>& /*lease*/)
+Result<> protect_lease(
+    const Settings& /*settings*/,
+    const std::optional<model::HostLease>& /*lease*/,
+    bool /*is_first*/)
 {
     return {};
 }
@@ -252,5 +268,17 @@ Result<> remove_lease_rules(unsigned /*port*/, bool /*has_run_out*/, Deadline /*
 }
 
 } // namespace mysql
+
+namespace mond {
+
+/// A simulated node returns only by a boot.
+void guard_rejoin(
+    unsigned /*port*/,
+    const std::vector<std::uint32_t>& /*peers*/,
+    std::chrono::milliseconds /*at_least*/)
+{
+}
+
+} // namespace mond
 
 } // namespace mmm

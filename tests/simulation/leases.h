@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/cluster/process_group.h"
+#include "lib/model/writer/host_lease.h"
 
 #include <cstdint>
 #include <string>
@@ -22,6 +23,9 @@ struct Listener {
 };
 
 std::uint32_t node_id(const Host& host);
+
+/// For the host whose program calls this. No simulated cluster is in maintenance.
+mmm::model::LeasePolicy lease_policy();
 
 /// Runs the fence agent on `executor`, and waits for it. True if it has fenced the target.
 bool try_lease(Host& executor, const Host& target);

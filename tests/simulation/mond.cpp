@@ -7,6 +7,7 @@
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
 #include "ocf-agent/mond/commit_guard.h"
+#include "ocf-agent/mond/lease_record.h"
 #include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -53,6 +54,7 @@ Mond::Mond(Host& host, const mmm::ocf::Call& call)
     , alone_(loop_, call_, settings_)
     , commit_guard_(loop_, call_, settings_)
     , renewal_(loop_)
+    , record_(loop_)
     , server_look_(loop_)
     , executor_look_(loop_)
     , configuration_look_(loop_)
@@ -66,7 +68,15 @@ void Mond::begin()
     if (world().rules.fences_by_lease) {
         mmm::log::failure(renewal_.begin(
             "mmm-lease",
-            [this](int) { mmm::mond::keep_host_lease(call_, settings_, [] { return true; }); },
+            [this](int) { mmm::mond::keep_host_lease(call_, settings_, lease_policy); },
+            [](const mmm::Message&) {}));
+        mmm::log::failure(record_.begin(
+            "mmm-orders",
+            [this](int) {
+                for (;; mmm::pause_for(std::chrono::seconds(1))) {
+                    mmm::mond::update_lease_record(call_, true, lease_policy().is_recorded);
+                }
+            },
             [](const mmm::Message&) {}));
     }
     if (settings_.continues_alone) {
@@ -192,7 +202,7 @@ Result<> begin_lease(const ocf::Call& call)
         return {};
     }
     const auto renew = [call, &settings = world.configuration.settings] {
-        mond::keep_host_lease(call, settings, [] { return true; });
+        mond::keep_host_lease(call, settings, simulation::lease_policy);
     };
     host.start_lease = world.scheduler.start(start_lease_name, &host, renew).number;
     const bool has_lease =

@@ -56,6 +56,7 @@ private:
     mmm::mond::WriterTask alone_;
     mmm::mond::WriterTask commit_guard_;
     mmm::mond::ChildTask renewal_;
+    mmm::mond::ChildTask record_;
     mmm::mond::Timer server_look_;
     mmm::mond::Timer executor_look_;
     mmm::mond::Timer configuration_look_;

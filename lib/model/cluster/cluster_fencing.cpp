@@ -45,7 +45,9 @@ FencingWays ways_to_fence(const ClusterView& view, const std::string& node)
     std::map<std::string, const ResourceDefinition*> fit;
     for (const auto& device : configuration.resources) {
         const bool is_useless =
-            is_lease_device(device) && !obstacle_to_lease(configuration).empty();
+            is_lease_device(device) &&
+            (!obstacle_to_lease(configuration).empty() ||
+             !resource_needing_power_fencing(view, *view.status.find_node(node)).empty());
         if (is_fence_device(device) && !is_useless && covers(view, device, node) != false) {
             fit[device.id] = &device;
         } else if (device.agent == "stonith:fence_watchdog") {
@@ -159,7 +161,10 @@ ClusterFencing view_fencing(const ClusterView& view)
         if (fencing.configured) {
             add_ways(view, node, machines, fencing);
         }
-        if (was_not_fenced(view.status, node)) {
+        // The lease has no device that could be broken. It declines for a node that has recovered.
+        const bool is_obsolete =
+            contains(fencing.only_by_lease, node) && !view.status.find_node(node)->unclean;
+        if (was_not_fenced(view.status, node) && !is_obsolete) {
             fencing.failed.push_back(node);
         }
     }

@@ -124,6 +124,9 @@ struct ClusterStatus {
     std::optional<std::map<std::string, std::vector<std::string>>> fence_targets = {};
     /// Monitors that have reported a degraded server. The cluster does not count them as failures.
     std::vector<FailedAction> degraded = {};
+    /// Nodes whose fencing is pending because a command has asked for it, such as pcs stonith
+    /// fence.
+    std::vector<std::string> fencing_requests = {};
 
     [[nodiscard]] const ClusterNode* find_node(std::string_view name) const
     {

@@ -16,9 +16,6 @@ namespace {
 
 std::string obstacle_of(const ResourceDefinition& resource)
 {
-    if (!is_fence_device(resource) && !resource.agent.starts_with("ocf:mmm:")) {
-        return cat("the resource ", resource.id, " would go on running there");
-    }
     if (resource.agent != "ocf:mmm:mysql") {
         return {};
     }
@@ -28,6 +25,51 @@ std::string obstacle_of(const ResourceDefinition& resource)
     }
     return parse_interval(value_of(resource.parameters, "lease")) == 0 ? "the parameter lease is 0"
                                                                        : "";
+}
+
+/// `prefixes` are beginnings of an agent's name, without its class and provider.
+bool is_agent_among(std::string_view agent, std::string_view prefixes)
+{
+    const auto name = agent.substr(agent.rfind(':') + 1);
+    return std::ranges::any_of(
+        split(prefixes), [&](const std::string& prefix) { return name.starts_with(prefix); });
+}
+
+bool moves_with_primary(const ClusterConfiguration& configuration, const ResourceDefinition& other)
+{
+    return std::ranges::any_of(configuration.colocations, [&](const Colocation& rule) {
+        const auto is_partner = [&](const ResourceDefinition& each) {
+            return each.is_named(rule.with) &&
+                   (each.agent == "ocf:mmm:vip" ||
+                    (each.agent == "ocf:mmm:mysql" && rule.with_promoted));
+        };
+        return (other.is_named(rule.resource) || other.group == rule.resource) && rule.together &&
+               !rule.advisory && std::ranges::any_of(configuration.resources, is_partner);
+    });
+}
+
+/// An agent that moves with the primary leads clients to its server, which the lease has silenced.
+bool is_safe_to_leave_running(
+    const ClusterConfiguration& configuration, const ResourceDefinition& resource)
+{
+    constexpr std::string_view monitors = "ping ethmonitor Health SysInfo ClusterMon";
+    constexpr std::string_view users_of_storage =
+        "Filesystem LVM drbd iSCSI iscsi Raid mdraid ZFS exportfs nfsserver VirtualDomain Xen";
+    const auto needs = value_of(resource.meta, "requires");
+    if (is_fence_device(resource) || resource.agent.starts_with("ocf:mmm:") || needs == "nothing" ||
+        needs == "quorum") {
+        return true;
+    }
+    return resource.agent.starts_with("ocf:") &&
+           (is_agent_among(resource.agent, monitors) ||
+            (moves_with_primary(configuration, resource) &&
+             !is_agent_among(resource.agent, users_of_storage)));
+}
+
+/// Pacemaker lists nothing for a node that it has not seen since the cluster started.
+bool is_unseen(const ClusterNode& node)
+{
+    return node.unclean && !node.is_expected;
 }
 
 /// Empty if each of its commits waits for a host of the cluster.
@@ -48,7 +90,6 @@ instance_on(const ClusterStatus& status, const std::string& resource, const std:
     return found == status.instances.end() ? nullptr : &*found;
 }
 
-/// Pacemaker lists nothing for a node that it has not seen since the cluster started.
 bool may_serve(const ClusterView& view, const ResourceDefinition& database, const ClusterNode& node)
 {
     const auto is_address_there = [&](const ResourceInstance& each) {
@@ -57,7 +98,7 @@ bool may_serve(const ClusterView& view, const ResourceDefinition& database, cons
     const auto voters = split(value_of(database.parameters, "voters"), ", \t");
     return instance_on(view.status, database.id, node.name) != nullptr ||
            std::ranges::any_of(view.status.instances, is_address_there) ||
-           (node.unclean && !node.is_expected && !contains(voters, node.name));
+           (is_unseen(node) && !contains(voters, node.name));
 }
 
 } // namespace
@@ -85,6 +126,35 @@ std::string obstacle_to_lease(const ClusterConfiguration& configuration)
     return {};
 }
 
+std::string resource_needing_power_fencing(const ClusterView& view, const ClusterNode& node)
+{
+    const auto& resources = view.configuration.resources;
+    for (const auto& instance : view.status.instances) {
+        // A bundle's containers, and a resource that was deleted while it ran, have no definition.
+        if (contains(instance.nodes, node.name) &&
+            !std::ranges::contains(resources, instance.id, &ResourceDefinition::id) &&
+            !is_safe_to_leave_running(
+                view.configuration, {instance.id, instance.agent, {}, {}, {}, {}})) {
+            return instance.id;
+        }
+    }
+    for (const auto& resource : resources) {
+        const bool is_enabled = to_lower(value_of(resource.meta, "target-role")) != "stopped";
+        const bool may_run = instance_on(view.status, resource.id, node.name) != nullptr ||
+                             (is_unseen(node) && is_enabled);
+        if (may_run && !is_safe_to_leave_running(view.configuration, resource)) {
+            return resource.id;
+        }
+    }
+    return {};
+}
+
+bool is_lease_recorded(
+    const ClusterConfiguration& configuration, std::string_view database, std::string_view host)
+{
+    return !configuration.permanent(host, attribute_name("leased", database)).empty();
+}
+
 Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     const ClusterView& view,
     const ResourceDefinition& database,
@@ -94,6 +164,9 @@ Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     const auto* lost = view.status.find_node(target);
     if (lost == nullptr || !lost->member) {
         return Error{Errc::refused, "it is no node of the cluster"};
+    }
+    if (const auto other = resource_needing_power_fencing(view, *lost); !other.empty()) {
+        return Error{Errc::refused, cat("the resource ", other, " may still run there")};
     }
     if (!may_serve(view, database, *lost)) {
         return std::optional<std::vector<std::string>>();
@@ -126,6 +199,25 @@ Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
         }
     }
     return std::optional(hosts);
+}
+
+MemberStep next_step_for(const MemberToFence& member)
+{
+    // Pacemaker restarts a daemon that has crashed, and the node then needs no fencing.
+    constexpr std::chrono::seconds time_to_recover{8};
+    const auto time_to_leave = member.lease + std::chrono::seconds(2);
+    if (!member.is_unclean && !member.is_requested) {
+        return MemberStep::spare;
+    }
+    if (!member.since_revocation) {
+        return member.is_requested || member.waited >= time_to_recover ? MemberStep::revoke
+                                                                       : MemberStep::wait;
+    }
+    if (*member.since_revocation < time_to_leave) {
+        return MemberStep::wait;
+    }
+    return *member.since_revocation < 2 * time_to_leave ? MemberStep::end_corosync
+                                                        : MemberStep::give_up;
 }
 
 } // namespace mmm::model

@@ -103,6 +103,7 @@ inline constexpr auto table = std::to_array<Value>({
     {"gone", permanent, "what the host had at most when it left, until it acknowledges again"},
     {"back", permanent, "since which term an absent host is back"},
     {"continue", permanent, "that the host keeps to `without_replica=continue`"},
+    {"leased", permanent, "that the host's server answers only while its host lease is renewed"},
     {"admin", permanent, "the last `set_offline` or `set_online`; location rules test it"},
     {"restart", permanent, "how far `mmm_control restart` has got, until it has finished"},
     {"parameters", permanent, "the new parameters with which `mmm_config apply` has restarted it"},

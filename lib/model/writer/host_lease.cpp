@@ -5,9 +5,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/field_table.h"
+#include "lib/base/text.h"
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 namespace mmm::model {
 
@@ -27,9 +29,27 @@ bool may_have_been_outvoted(const MembershipChange& change)
     return back > 0 && back >= std::ssize(change.members) - std::ssize(change.joined);
 }
 
+std::string node_ids_text(const std::set<std::uint32_t>& nodes)
+{
+    const auto texts = nodes | std::views::transform([](auto node) { return cat(node); });
+    return join(std::ranges::to<std::vector>(texts), ",");
+}
+
+std::set<std::uint32_t> parse_node_ids(std::string_view text)
+{
+    std::set<std::uint32_t> nodes;
+    for (const auto& word : split(text, ",")) {
+        if (const auto node = parse_number<std::uint32_t>(word)) {
+            nodes.insert(*node);
+        }
+    }
+    return nodes;
+}
+
 void fields_of_message(auto& table, auto& message)
 {
-    constexpr std::array<std::string_view, 4> kinds{"renewal", "question", "order", "answer"};
+    constexpr auto kinds = std::to_array<std::string_view>(
+        {"renewal", "question", "order", "answer", "revocation", "suspension"});
     table.field("kind", message.kind, as_words<LeaseMessage::Kind>(kinds));
     table.field("host", message.host);
     table.field("ms", message.time_ms);
@@ -37,6 +57,8 @@ void fields_of_message(auto& table, auto& message)
     table.field_if_set("request", message.request);
     table.field_if_set("term", message.term);
     table.field_if_set("refusal", message.refusal, FieldFormat{encode_field, decode_field});
+    table.field_if_set("ring", message.ring);
+    table.field_if_set("unfenced", message.unfenced, FieldFormat{node_ids_text, parse_node_ids});
 }
 
 } // namespace
@@ -49,7 +71,7 @@ std::chrono::milliseconds HostLease::left(std::int64_t now_ms) const
 
 void HostLease::renew(std::int64_t asked_ms, std::chrono::milliseconds length)
 {
-    if (ended.empty()) {
+    if (ended.empty() && !is_suspended) {
         until_ms = asked_ms + length.count();
         length_ms = length.count();
     }
@@ -57,16 +79,56 @@ void HostLease::renew(std::int64_t asked_ms, std::chrono::milliseconds length)
 
 void HostLease::notice(const MembershipChange& change, bool is_first, std::int64_t now_ms)
 {
+    if (change.ring != ring) {
+        maintenance.confirmations.clear();
+    }
     if (change.quorate == false) {
-        end("this host has lost quorum");
-    } else if (change.members.size() == 1) {
-        end("this host is the only member"); // a quorum device may vote for a fenced host
+        lose_contact("this host has lost quorum", true, now_ms);
+    } else if (change.members.size() == 1) { // a quorum device may vote for a fenced host
+        lose_contact("this host is the only member", true, now_ms);
     } else if (may_have_been_outvoted(change)) {
-        end("the other hosts have gone on without this one");
+        lose_contact("the other hosts have gone on without this one", false, now_ms);
+        until_ms = std::min(until_ms, now_ms); // its clock may have stopped too
     } else if (is_first && change.ring != ring && left(now_ms).count() == 0) {
-        end("hosts have left or joined while nobody renewed this host's lease");
+        lose_contact(
+            "hosts have left or joined while nobody renewed this host's lease", false, now_ms);
     }
     ring = change.ring;
+}
+
+void HostLease::follow(const LeasePolicy& policy, std::size_t members)
+{
+    if (!policy.is_in_maintenance) {
+        maintenance = {};
+        if (is_suspended) {
+            end("this host lost contact with the cluster during maintenance");
+        }
+        return;
+    }
+    maintenance.is_on = true;
+    maintenance.is_withdrawing |= !policy.has_pacemaker || (members > 0 && members < policy.nodes);
+    // Any quorum that has fenced this host shares a node with this majority.
+    if (is_suspended && 2 * (maintenance.confirmations.size() + 1) > policy.nodes) {
+        is_suspended = false;
+        maintenance.may_drop_lease = false;
+    }
+}
+
+bool HostLease::is_wanted(const LeasePolicy& policy) const
+{
+    return (is_held() && policy.is_recorded) || (policy.has_device && !maintenance.is_withdrawing);
+}
+
+void HostLease::lose_contact(std::string_view why, bool is_clean_stop, std::int64_t now_ms)
+{
+    if (!maintenance.is_on) {
+        end(why);
+    } else if (is_held() && !is_suspended) {
+        is_suspended = true;
+        // Corosync needs almost a whole lease to notice a failure, but not to notice a clean stop.
+        maintenance.may_drop_lease = is_clean_stop && left(now_ms).count() > length_ms / 2;
+    }
+    maintenance.confirmations.clear();
 }
 
 void HostLease::end(std::string_view why)
@@ -105,11 +167,24 @@ FencedServerStep next_step_for(const FencedServer& server)
                : FencedServerStep::shut_down;
 }
 
+RejoinStep next_rejoin_step(const std::vector<PeerState>& peers)
+{
+    if (!std::ranges::contains(peers, PeerState::unreachable)) {
+        return RejoinStep::finish;
+    }
+    // If no node answers, a firewall may drop the probes and pass Corosync's packets.
+    const bool would_disturb = std::ranges::contains(peers, PeerState::reachable) &&
+                               !std::ranges::contains(peers, PeerState::without_server);
+    return would_disturb ? RejoinStep::stay_away : RejoinStep::allow;
+}
+
 void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std::int64_t at_ms)
 {
     if (length.count() == 0) {
         until_ms_.erase(node);
+        withdrawn_.insert(node);
     } else {
+        withdrawn_.erase(node);
         until_ms_[node] = std::max(until_ms_[node], at_ms + length.count() + clock_margin_ms);
     }
 }
@@ -117,10 +192,13 @@ void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std
 void HeardLeases::notice(const MembershipChange& change, std::int64_t now_ms)
 {
     std::erase_if(until_ms_, [&](const auto& lease) {
-        return std::ranges::contains(change.joined, lease.first) ||
+        // Without quorum this host misses the renewals in the partition that has it.
+        return change.quorate == false || std::ranges::contains(change.joined, lease.first) ||
                (std::ranges::contains(change.left, lease.first) &&
                 now_ms - lease.second > longest_silence_ms);
     });
+    std::erase_if(
+        withdrawn_, [&](auto node) { return std::ranges::contains(change.joined, node); });
 }
 
 std::optional<std::chrono::milliseconds>

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,6 +36,29 @@ struct MembershipChange {
     std::optional<bool> quorate = std::nullopt; ///< reported apart from the lists
 };
 
+/// What the configuration and Pacemaker's state mean for this host's lease. It is aligned so that
+/// two processes can share it in an atomic variable.
+struct alignas(std::uint64_t) LeasePolicy {
+    bool has_device = false;
+    bool is_in_maintenance = false; ///< or the server is unmanaged
+    /// The configuration tells the other hosts that this one never serves without a lease.
+    bool is_recorded = false;
+    bool has_pacemaker = true;
+    std::uint16_t nodes = 0;
+};
+
+/// In maintenance nobody would restart a stopped server, so a lease is suspended instead of ended.
+/// An operator may also stop the cluster's daemons then, and the server must continue to answer.
+struct MaintenanceState {
+    bool is_on = false;
+    /// The host gives its lease up, because the daemons of some node have stopped.
+    bool is_withdrawing = false;
+    /// Contact ended because daemons were stopped cleanly, so no host will fence this one.
+    bool may_drop_lease = false;
+    /// The nodes that have confirmed, in the present ring, that nobody has fenced this host.
+    std::set<std::uint32_t> confirmations = {};
+};
+
 /// Times are milliseconds of the host's uptime.
 struct HostLease {
     std::int64_t until_ms = 0;  ///< 0 if the host has no lease, and its server answers without one
@@ -43,6 +67,11 @@ struct HostLease {
     std::int64_t length_ms = 0; ///< of the last renewal
     /// Why the others may have fenced this host. The lease is then never renewed.
     std::string ended = {};
+    bool is_enforced = false; ///< the kernel has accepted the rules
+    /// The host lost contact in maintenance. It renews nothing until a majority has confirmed that
+    /// it was not fenced.
+    bool is_suspended = false;
+    MaintenanceState maintenance = {};
 
     [[nodiscard]] bool is_held() const { return until_ms != 0; }
 
@@ -53,6 +82,16 @@ struct HostLease {
 
     /// `is_first`: the first report to a new process, which has missed earlier changes.
     void notice(const MembershipChange& change, bool is_first, std::int64_t now_ms);
+
+    /// Applies the policy, and resumes a suspended lease if enough nodes have confirmed it.
+    void follow(const LeasePolicy& policy, std::size_t members);
+
+    /// False if the host should serve without a lease.
+    [[nodiscard]] bool is_wanted(const LeasePolicy& policy) const;
+
+    /// Ends the lease, or suspends it in maintenance. `is_clean_stop`: nothing else suggests a
+    /// failure. Without a preceding stall of the ring, the daemons were then stopped on purpose.
+    void lose_contact(std::string_view why, bool is_clean_stop, std::int64_t now_ms);
 
     void end(std::string_view why);
 
@@ -80,6 +119,24 @@ enum class FencedServerStep { wait, shut_down, kill };
 /// never shut down while writable, because MySQL would then confirm the commits that wait.
 FencedServerStep next_step_for(const FencedServer& server);
 
+/// What a host that may have been fenced finds when it probes a former member.
+enum class PeerState {
+    unreachable,
+    reachable,
+    without_server ///< reachable, and it refuses connections to the server's port
+};
+
+enum class RejoinStep {
+    stay_away,
+    allow, ///< let Corosync try, and continue to probe
+    finish
+};
+
+/// A node that reaches only some members makes Corosync form its ring again and again, which stops
+/// all renewals. It must still return to a node that has lost quorum, and so has stopped its
+/// server.
+RejoinStep next_rejoin_step(const std::vector<PeerState>& peers);
+
 /// What a host knows of the other hosts' leases.
 class HeardLeases {
 public:
@@ -92,8 +149,12 @@ public:
     [[nodiscard]] std::optional<std::chrono::milliseconds>
     left_of(std::uint32_t node, std::int64_t now_ms) const;
 
+    /// True if the node's last message said that it serves without a lease.
+    [[nodiscard]] bool has_withdrawn(std::uint32_t node) const { return withdrawn_.contains(node); }
+
 private:
     std::map<std::uint32_t, std::int64_t> until_ms_;
+    std::set<std::uint32_t> withdrawn_;
 };
 
 /// A host that this one has stopped replicating with.
@@ -115,10 +176,12 @@ std::string name_of_term(const std::optional<WriterRecord>& term);
 /// Between the hosts' daemons, and from and to the fence agent.
 struct LeaseMessage {
     enum class Kind {
-        renewal,  ///< of the sender's own lease, for `time_ms`
-        question, ///< how long does the lease of `host` last?
-        order,    ///< stop replicating with `host`
-        answer    ///< to one of the last two, from `host`
+        renewal,    ///< of the sender's own lease, for `time_ms`
+        question,   ///< how long does the lease of `host` last?
+        order,      ///< stop replicating with `host`
+        answer,     ///< to one of the last two, from `host`
+        revocation, ///< `host` must end its lease and leave the cluster
+        suspension  ///< takes the place of a renewal while the sender's lease is suspended
     };
 
     Kind kind = Kind::renewal;
@@ -129,6 +192,9 @@ struct LeaseMessage {
     std::string request = {}; ///< an answer repeats it
     std::string term = {};
     std::string refusal = {};
+    std::uint64_t ring = 0; ///< the sender's membership, in a renewal and a suspension
+    /// In the same two: the nodes whose lease the sender has heard, with no order for them since.
+    std::set<std::uint32_t> unfenced = {};
 
     [[nodiscard]] std::string to_text() const;
 

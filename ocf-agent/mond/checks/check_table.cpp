@@ -8,6 +8,7 @@
 #include "lib/base/log.h"
 #include "lib/base/state_file.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/corosync_nodes.h"
 #include "lib/cluster/corosync_times.h"
 #include "lib/config/history_file.h"
 #include "lib/model/stored/stored_state.h"
@@ -56,7 +57,8 @@ std::chrono::milliseconds time_to_common_round()
 /// A Corosync that does not answer has a finding of its own.
 Result<Checked> check_stalls(const ocf::Call& call)
 {
-    const auto stalls = cluster::read_stalls("/usr/sbin", "/var/run/corosync.pid", call.deadline);
+    const auto stalls =
+        cluster::read_stalls("/usr/sbin", cluster::corosync_pid_file, call.deadline);
     if (stalls && stalls->empty()) {
         return Checked();
     }

@@ -33,6 +33,8 @@ void fields_of_lease(auto& table, auto& lease)
     table.field("length_ms", lease.length_ms);
     table.field("ring", lease.ring);
     table.field_if_set("ended", lease.ended);
+    table.field_if_set("enforced", lease.is_enforced);
+    table.field_if_set("suspended", lease.is_suspended);
 }
 
 void fields_of_fenced(auto& table, auto& host)
@@ -132,11 +134,11 @@ Result<> change_fenced_hosts(
     return write_state_file(model::stored_path("mysql-R.fenced", resource), values, lasting);
 }
 
-void give_up_lease(const std::string& resource, unsigned port, bool has_server_stopped)
+void give_up_lease(const std::string& resource, unsigned port)
 {
     const auto lease = read_host_lease(resource);
-    const bool has_run_out = lease.left(uptime_ms()).count() == 0;
-    if (lease.is_held() && (has_server_stopped || !has_run_out)) {
+    if (lease.is_held()) {
+        const bool has_run_out = lease.left(uptime_ms()).count() == 0;
         const auto removed = remove_lease_rules(port, has_run_out, Deadline::after(tool_budget));
         log::failure(removed ? note_host_lease(resource, {}) : removed);
     }

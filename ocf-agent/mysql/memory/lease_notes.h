@@ -44,8 +44,7 @@ Result<> change_fenced_hosts(
     Lasting lasting,
     const std::function<void(model::FencedHosts&)>& change);
 
-/// Lets the server on that port answer without a lease. One that has run out is given up only when
-/// the server has stopped, because the host may have been fenced.
-void give_up_lease(const std::string& resource, unsigned port, bool has_server_stopped);
+/// Removes the lease of a host whose server has stopped.
+void give_up_lease(const std::string& resource, unsigned port);
 
 } // namespace mmm::mysql

@@ -14,12 +14,11 @@ TEST(AHold, OutlivesItsProcessButNotItsLifetime)
 {
     const auto rules = hold_rules({3306, 3307, std::chrono::seconds(10)});
     EXPECT_THAT(rules, Not(HasSubstr("owner")));
-    EXPECT_THAT(rules, HasSubstr("held { 3306 timeout 10s }"));
-    EXPECT_THAT(rules, HasSubstr("held { 3307 timeout 10s }"));
+    EXPECT_THAT(rules, HasSubstr("elements = { 3306 timeout 10000ms, 3307 timeout 10000ms }"));
     EXPECT_THAT(rules, HasSubstr("requests tcp dport @held drop\n"));
     EXPECT_THAT(rules, HasSubstr("answers tcp sport @held tcp flags & rst == 0 drop\n"));
     EXPECT_THAT(rules, Not(HasSubstr(forget_senders_command(3306))));
-    EXPECT_THAT(hold_rules({.port = 3306}), Not(HasSubstr("{ 0 ")));
+    EXPECT_THAT(hold_rules({3306, 0, std::chrono::seconds(10)}), Not(HasSubstr(" 0 timeout")));
 }
 
 TEST(AHold, LetsTheReplicasPassBeforeItDropsAnything)
@@ -61,6 +60,29 @@ TEST(AHold, HasACopyThatSurvivesAFlush)
     const auto rules = hold_rules({.port = 3306}, TableKind::owned);
     EXPECT_THAT(rules, HasSubstr("add table inet mmm_hold_3306_owned { flags owner; }\n"));
     EXPECT_THAT(rules, Not(HasSubstr("mmm_hold_3306 ")));
+}
+
+TEST(RulesThatAreRenewed, AvoidTheCommandThatReadsTheSitesSets)
+{
+    const std::chrono::seconds time(4);
+    for (const auto& rules :
+         {hold_rules({3306, 0, time}),
+          lease_rules({3306}, time, {time, false, true}),
+          stay_away_rules(3306, time)}) {
+        EXPECT_THAT(rules, HasSubstr(" timeout 4000ms"));
+        EXPECT_THAT(rules, Not(HasSubstr("add element")));
+    }
+}
+
+TEST(TheRulesOfALease, HaveNoElementsOnceItHasRunOut)
+{
+    EXPECT_THAT(lease_rules({3306}, {}, {std::chrono::seconds(4)}), Not(HasSubstr("elements")));
+}
+
+TEST(TheRulesOfALease, LeaveCorosyncAloneWithoutATimer)
+{
+    EXPECT_THAT(lease_rules({3306}, {}, {std::chrono::seconds(4)}), HasSubstr("udp dport"));
+    EXPECT_THAT(lease_rules({3306}, {}, {}), Not(HasSubstr("udp dport")));
 }
 
 TEST(AHoldsSenders, AreTheElementsOfTheListing)

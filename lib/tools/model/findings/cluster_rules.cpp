@@ -158,6 +158,20 @@ void check_fencing_set_up(Review& at)
         return;
     }
     for (const auto& host : fencing.uncovered) {
+        const auto other = resource_needing_power_fencing(at.view, *at.view.status.find_node(host));
+        if (!other.empty() && std::ranges::any_of(configuration.resources, is_lease_device)) {
+            at.add({"cluster",
+                    cat(host,
+                        " cannot be fenced by its lease while the resource ",
+                        other,
+                        " runs there"),
+                    cat("add a power fencing device, or, if the resource may run twice for a "
+                        "moment: pcs resource meta ",
+                        other,
+                        " requires=quorum")})
+                .host = host;
+            continue;
+        }
         const bool has_levels = !levels_of(configuration, host).empty();
         at.add({"cluster",
                 cat(has_levels ? "no fencing level has devices that can switch off "

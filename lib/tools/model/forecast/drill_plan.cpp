@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/tools/model/control/move_plan.h"
 
 #include <algorithm>
@@ -40,13 +39,6 @@ obstacle_to_drill(const DrillPlan& plan, const LossSituation& now, const std::st
     case DrillKind::fence:
         if (!now.cluster.status.stonith_enabled) {
             return "fencing is off (stonith-enabled=false). Next: configure fencing";
-        }
-        if (contains(view_fencing(now.cluster).only_by_lease, plan.writer)) {
-            return cat(
-                "only its lease can fence ",
-                plan.writer,
-                ", and it keeps that while it is a member. Next: switch the host off, or pull its "
-                "cable");
         }
         if (node == plan.writer) {
             return cat(

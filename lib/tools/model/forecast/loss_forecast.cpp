@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/model/cluster/cluster_fencing.h"
+#include "lib/model/cluster/fence_devices.h"
 #include "lib/tools/model/control/prospects.h"
 #include "lib/tools/model/forecast/loss_case.h"
 
@@ -92,7 +93,9 @@ bool can_fence_with(
     const std::function<bool(const ResourceDefinition&)>& counts)
 {
     auto view = at.now.cluster;
-    std::erase_if(view.configuration.resources, std::not_fn(counts));
+    std::erase_if(view.configuration.resources, [&](const ResourceDefinition& resource) {
+        return is_fence_device(resource) && !counts(resource);
+    });
     const auto fencing = view_fencing(view);
     return fencing.configured && !contains(fencing.uncovered, node);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/lease_fencing.h"
 
 #include <gmock/gmock.h>
@@ -55,6 +56,17 @@ struct FencingByLease : testing::Test {
             return plan.error().message;
         }
         return *plan ? "asks " + join(**plan, " ") : "nothing runs there";
+    }
+
+    ResourceDefinition&
+    add(const std::string& id, const std::string& agent, const std::string& node)
+    {
+        auto& instance = view.status.instances.emplace_back();
+        instance.id = id;
+        instance.agent = agent;
+        instance.nodes = split(node);
+        return view.configuration.resources.emplace_back(
+            ResourceDefinition{id, agent, "", "", {}, {}});
     }
 
     ClusterView view;
@@ -117,14 +129,69 @@ TEST_F(FencingByLease, NeedsNoLeaseOfAVoterOrAStoppedHostButOfOneThatWasNeverSee
     EXPECT_EQ(plan_for("s1"), "asks M1 M2 s2");
 }
 
+TEST_F(FencingByLease, DeclinesOnlyForTheHostOnWhichAnotherResourceRuns)
+{
+    add("job", "systemd:job", "s1");
+    EXPECT_THAT(view_fencing(view).uncovered, testing::ElementsAre("s1"));
+    EXPECT_EQ(plan_for("M2"), "asks M1 s1 s2");
+    EXPECT_THAT(plan_for("s1"), HasSubstr("the resource job"));
+    view.configuration.resources.back().meta["requires"] = "quorum";
+    EXPECT_EQ(plan_for("s1"), "asks M1 s2");
+}
+
+TEST_F(FencingByLease, AcceptsAnAddressThatMovesWithThePrimaryButNoStorage)
+{
+    add("front", "ocf:heartbeat:aws-vpc-move-ip", "M1").group = "cloud";
+    EXPECT_THAT(plan_for("M1"), HasSubstr("the resource front"));
+    view.configuration.colocations = {{"cloud", "mysql", true, true}};
+    EXPECT_EQ(plan_for("M1"), "asks M2 s1 s2");
+    add("share", "ocf:heartbeat:Filesystem", "M1").group = "cloud";
+    EXPECT_THAT(plan_for("M1"), HasSubstr("the resource share"));
+}
+
+TEST_F(FencingByLease, AssumesThatAnyEnabledResourceRunsOnAHostThatWasNeverSeen)
+{
+    lose("s1").is_expected = false;
+    add("job", "systemd:job", "");
+    EXPECT_THAT(plan_for("s1"), HasSubstr("the resource job"));
+    view.configuration.resources.back().meta["target-role"] = "Stopped";
+    EXPECT_EQ(plan_for("s1"), "asks M1 M2 s2");
+}
+
+TEST_F(FencingByLease, IsNotCalledFaultyAfterItHasSparedANode)
+{
+    view.status.fencing = {{.node = "s1", .success = false, .completed = 1}};
+    EXPECT_THAT(view_fencing(view).failed, testing::IsEmpty());
+    lose("s1");
+    EXPECT_THAT(view_fencing(view).failed, testing::ElementsAre("s1"));
+}
+
+TEST(AMemberToFence, GetsTimeToRecoverUnlessACommandAsksForTheFencing)
+{
+    using namespace std::chrono_literals;
+    EXPECT_EQ(next_step_for(MemberToFence{.waited = 60s}), MemberStep::spare);
+    EXPECT_EQ(next_step_for(MemberToFence{.is_unclean = true, .waited = 1s}), MemberStep::wait);
+    EXPECT_EQ(next_step_for(MemberToFence{.is_unclean = true, .waited = 8s}), MemberStep::revoke);
+    EXPECT_EQ(next_step_for(MemberToFence{.is_requested = true}), MemberStep::revoke);
+}
+
+TEST(AMemberToFence, LosesItsCorosyncOnlyIfTheRevocationHasNoEffect)
+{
+    using namespace std::chrono_literals;
+    const auto step_after = [](std::chrono::seconds time) {
+        return next_step_for(
+            MemberToFence{.is_unclean = true, .since_revocation = time, .lease = 4s});
+    };
+    EXPECT_EQ(step_after(5s), MemberStep::wait);
+    EXPECT_EQ(step_after(7s), MemberStep::end_corosync);
+    EXPECT_EQ(step_after(13s), MemberStep::give_up);
+}
+
 TEST_F(FencingByLease, IsImpossibleWhereSomethingWouldGoOnWithoutALease)
 {
     const auto proper = view.configuration;
     EXPECT_EQ(obstacle_to_lease(proper), "");
     auto changed = proper;
-    changed.resources.push_back({"share", "ocf:heartbeat:Filesystem", "", "", {}, {}});
-    EXPECT_THAT(obstacle_to_lease(changed), HasSubstr("the resource share"));
-    changed = proper;
     changed.permanent_attributes = {{"M1", {}}, {"M2", {}}};
     EXPECT_THAT(obstacle_to_lease(changed), HasSubstr("three nodes"));
     changed = proper;

@@ -118,6 +118,116 @@ TEST(AHostLease, IsNeglectedOnlyIfNobodyTriesToRenewIt)
     EXPECT_FALSE(lease.is_neglected(5100));
 }
 
+struct ALeaseInMaintenance : testing::Test {
+    ALeaseInMaintenance() { lease.follow(policy, 3); }
+
+    void lose_quorum(std::int64_t at_ms)
+    {
+        lease.notice({.ring = 12, .members = {1}, .quorate = false}, false, at_ms);
+    }
+
+    std::chrono::milliseconds left_after_renewal()
+    {
+        lease.follow(policy, 3);
+        lease.renew(9000, 4s);
+        return lease.left(9000);
+    }
+
+    LeasePolicy policy{.has_device = true, .is_in_maintenance = true, .nodes = 3};
+    HostLease lease = lease_from_1000_ms();
+};
+
+TEST_F(ALeaseInMaintenance, ResumesOnlyWhenAMajorityConfirmsThatItWasNotFenced)
+{
+    lose_quorum(4600);
+    lease.notice({.ring = 16, .members = {1, 2, 3}, .quorate = true}, false, 8000);
+    EXPECT_EQ(left_after_renewal(), 0ms);
+    lease.maintenance.confirmations = {2};
+    policy.nodes = 5;
+    EXPECT_EQ(left_after_renewal(), 0ms);
+    policy.nodes = 3;
+    EXPECT_EQ(left_after_renewal(), 4s);
+}
+
+TEST_F(ALeaseInMaintenance, ForgetsConfirmationsOfAnEarlierRing)
+{
+    lose_quorum(4600);
+    lease.maintenance.confirmations = {2};
+    lease.notice({.ring = 16, .members = {1, 2, 3}, .quorate = true}, false, 8000);
+    EXPECT_EQ(left_after_renewal(), 0ms);
+}
+
+TEST_F(ALeaseInMaintenance, EndsWithTheMaintenanceIfItIsStillSuspended)
+{
+    lose_quorum(4600);
+    EXPECT_EQ(lease.ended, "");
+    policy.is_in_maintenance = false;
+    lease.maintenance.confirmations = {2, 3};
+    EXPECT_EQ(left_after_renewal(), 0ms);
+    EXPECT_NE(lease.ended, "");
+}
+
+TEST_F(ALeaseInMaintenance, MayBeDroppedOnlyIfTheOthersLeftWithoutAStall)
+{
+    const auto healthy = lease;
+    lose_quorum(1300);
+    EXPECT_TRUE(lease.maintenance.may_drop_lease);
+    lease = healthy;
+    lose_quorum(4600);
+    EXPECT_FALSE(lease.maintenance.may_drop_lease);
+    lease = healthy;
+    lease.notice({16, {1, 2, 3}, {2, 3}, {2, 3}}, false, 1100); // its clock has stood still
+    EXPECT_FALSE(lease.maintenance.may_drop_lease);
+    EXPECT_EQ(lease.left(1100), 0ms);
+}
+
+TEST_F(ALeaseInMaintenance, IsWithdrawnOnceANodeIsMissingButNotWhileItIsRecorded)
+{
+    EXPECT_TRUE(lease.is_wanted(policy));
+    lease.follow(policy, 2);
+    lease.follow(policy, 3);
+    EXPECT_FALSE(lease.is_wanted(policy));
+    policy.is_recorded = true;
+    EXPECT_TRUE(lease.is_wanted(policy));
+}
+
+TEST_F(ALeaseInMaintenance, IsWithdrawnWithoutPacemakerUntilTheMaintenanceEnds)
+{
+    policy.has_pacemaker = false;
+    lease.follow(policy, 3);
+    EXPECT_FALSE(lease.is_wanted(policy));
+    policy.is_in_maintenance = false;
+    lease.follow(policy, 3);
+    EXPECT_TRUE(lease.is_wanted(policy));
+}
+
+TEST(AFencedHost, StaysAwayOnlyWhileItWouldDisturbAHostThatServes)
+{
+    using enum PeerState;
+    EXPECT_EQ(next_rejoin_step({reachable, unreachable}), RejoinStep::stay_away);
+    EXPECT_EQ(next_rejoin_step({without_server, unreachable}), RejoinStep::allow);
+    EXPECT_EQ(next_rejoin_step({unreachable, unreachable}), RejoinStep::allow);
+    EXPECT_EQ(next_rejoin_step({reachable, without_server}), RejoinStep::finish);
+}
+
+TEST(TheLeaseOfALostHost, IsUnknownToAHostThatHasBeenWithoutQuorum)
+{
+    HeardLeases heard;
+    heard.hear(1, 4s, 1000);
+    heard.notice({.members = {2}, .quorate = false}, 4500);
+    EXPECT_EQ(heard.left_of(1, 4500), std::nullopt);
+}
+
+TEST(TheLeaseOfALostHost, CountsAsWithdrawnUntilTheHostReturns)
+{
+    HeardLeases heard;
+    heard.hear(1, 0s, 1000);
+    heard.notice({.members = {2, 3}, .left = {1}}, 4500);
+    EXPECT_TRUE(heard.has_withdrawn(1));
+    heard.notice({.members = {1, 2, 3}, .joined = {1}}, 9000);
+    EXPECT_FALSE(heard.has_withdrawn(1));
+}
+
 TEST(TheLeaseOfALostHost, LastsFromItsLastRenewal)
 {
     HeardLeases heard;
@@ -147,6 +257,8 @@ TEST(ALeaseMessage, IsReadAsItWasWritten)
     const LeaseMessage answer{LeaseMessage::Kind::answer, "M2", 0, 0, "M1?5", "", "a;b=c"};
     EXPECT_EQ(LeaseMessage::parse(order.to_text()), order);
     EXPECT_EQ(LeaseMessage::parse(answer.to_text()), answer);
+    const LeaseMessage renewal{.host = "M1", .time_ms = 4000, .ring = 12, .unfenced = {2, 3}};
+    EXPECT_EQ(LeaseMessage::parse(renewal.to_text()), renewal);
     EXPECT_EQ(LeaseMessage::parse("?"), std::nullopt);
     EXPECT_EQ(LeaseMessage::parse("kind=later;host=M1"), std::nullopt);
 }
