@@ -7,5 +7,5 @@ target_link_libraries(fence_mmm PRIVATE fence_mmm_actions)
 install(TARGETS fence_mmm DESTINATION ${CMAKE_INSTALL_SBINDIR})
 
 mmm_program(fence_mmm_lease lease/fencing_attempt.cpp lease/lease_fence.cpp lease/main.cpp)
-target_link_libraries(fence_mmm_lease PRIVATE mmm_node mmm_cluster_view mmm_corosync)
+target_link_libraries(fence_mmm_lease PRIVATE mmm_node mmm_cluster_view mmm_corosync mmm_icmp)
 install(TARGETS fence_mmm_lease DESTINATION ${CMAKE_INSTALL_SBINDIR})

@@ -189,8 +189,8 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	a lost write or a failed step.
 
 	*--kill*, run on the primary's host, kills its server in place of the first switchover. *--fence*, run on another host, has
-	the primary's host rebooted by the cluster's fencing, so the cluster services must start at boot. It is refused if only the
-	lease fences that host. Both count towards the old primary's _flap_count_.
+	the primary's host rebooted by the cluster's fencing, so the cluster services must start at boot. Lease fencing restarts
+	only the server. Both count towards the old primary's _flap_count_.
 
 	The test client writes 50 rows a second into the table mmm_drill, which it drops at the end; docs/runbooks.md has its account.
 	It reconnects at once, so an application that waits on its old connections sees a longer interruption.

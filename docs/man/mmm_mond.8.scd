@@ -24,8 +24,9 @@ decide where roles go, and reports no failure while the cluster or the node is i
 - writes the report from which *mmm_health*(8) answers load balancers;
 - starts *mmm_broker*, which stays connected to Pacemaker's daemons, so that the agents need not start Pacemaker's tools.
 
-Where hosts are fenced by their leases, *mmm_mond* renews this host's lease. While the server starts, a process named
-*mmm-start-lease* does that in its place.
+Where hosts are fenced by their leases, *mmm_mond* renews this host's lease. While the server starts or stops, a process named
+*mmm-start-lease* does that in its place. After a fencing, *mmm-rejoin* keeps the host out of Corosync while it
+reaches only some members.
 
 Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure, nothing guards against killed
 commits, and the health checks fail.

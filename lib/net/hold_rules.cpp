@@ -239,14 +239,11 @@ std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime)
     if (lifetime.count() == 0) {
         return table_removal(table);
     }
-    const auto in = cat("add rule", table, "in meta l4proto @away ");
     auto rules = cat("add table", table, "\nflush table", table, "\n");
-    rules += refilled_set(
-        table, "away", "type inet_proto; flags timeout", expiring({"udp", "tcp"}, lifetime));
+    rules +=
+        refilled_set(table, "away", "type inet_proto; flags timeout", expiring({"udp"}, lifetime));
     rules += cat("add chain", table, "in { type filter hook input priority 0; }\n");
-    rules += cat(in, corosync_ports, "drop\n");
-    // A server counts a probe that completes its handshake towards max_connect_errors.
-    return cat(rules, in, "iif != lo tcp sport ", port, " tcp flags & syn == syn drop\n");
+    return cat(rules, "add rule", table, "in meta l4proto @away ", corosync_ports, "drop\n");
 }
 
 std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced)
@@ -259,8 +256,10 @@ std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced)
     rules += cat("add table", table, "\n");
     rules += cat("add chain", table, "in { type filter hook input priority 0; }\n");
     rules += cat("add chain", table, "out { type filter hook output priority 0; }\n");
-    rules +=
-        address_rules(cat("add rule", table, "in tcp dport ", port, " "), "saddr", fenced, "drop");
+    const auto in = cat("add rule", table, "in tcp dport ", port, " ");
+    rules += address_rules(
+        cat(in, "tcp flags & syn == syn "), "saddr", fenced, "reject with icmpx type no-route");
+    rules += address_rules(in, "saddr", fenced, "drop");
     return rules + address_rules(
                        cat("add rule", table, "out tcp dport ", port, " "),
                        "daddr",

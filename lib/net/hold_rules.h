@@ -79,7 +79,7 @@ std::string end_of_lease_rules(unsigned port, TableKind kind = TableKind::lastin
 std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime);
 
 /// Nothing passes between the server and those of the `fenced` hosts. Removes the table if there
-/// are none.
+/// are none. Their new connections fail with ENETUNREACH, which tells them that they are kept out.
 std::string fence_rules(unsigned port, const std::vector<IpAddress>& fenced);
 
 } // namespace mmm::net

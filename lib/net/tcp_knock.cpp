@@ -27,13 +27,13 @@ int Knock::outcome(Deadline deadline) const
     }
     pollfd wait{.fd = socket_.get(), .events = POLLOUT, .revents = 0};
     const int ready = ::poll(&wait, 1, static_cast<int>(deadline.remaining().count()));
-    if (ready <= 0) {
-        return ready == 0 ? ETIMEDOUT : errno;
-    }
     int failure = 0;
     socklen_t size = sizeof failure;
-    const int read = ::getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &failure, &size);
-    return read == 0 ? failure : errno;
+    // Also after a timeout, because the kernel may have noted an ICMP error and tried again.
+    if (ready < 0 || ::getsockopt(socket_.get(), SOL_SOCKET, SO_ERROR, &failure, &size) != 0) {
+        return errno;
+    }
+    return ready == 0 && failure == 0 ? ETIMEDOUT : failure;
 }
 
 } // namespace mmm::net

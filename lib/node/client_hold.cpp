@@ -159,6 +159,11 @@ protect_lease(const Settings& settings, const std::optional<model::HostLease>& l
         net::lease_rules(leased_server(settings), lease->left(uptime_ms()), isolation, owned));
 }
 
+Result<> remove_stale_lease_rules(unsigned port)
+{
+    return net::run_filter_commands(net::end_of_lease_rules(port));
+}
+
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts)
 {
     std::vector<net::IpAddress> addresses;

@@ -52,6 +52,9 @@ Result<> enforce_lease(const Settings& settings, const model::HostLease& lease);
 Result<> protect_lease(
     const Settings& settings, const std::optional<model::HostLease>& lease, bool is_first = false);
 
+/// For a host that has no lease. Only for a background process.
+Result<> remove_stale_lease_rules(unsigned port);
+
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
 
 /// Lets the server answer without a lease. After a lease that has `run_out`, other hosts may have

@@ -5,15 +5,20 @@
 #include "lib/base/haste.h"
 #include "lib/base/log.h"
 #include "lib/base/process_handle.h"
+#include "lib/base/process_lock.h"
 #include "lib/base/wait.h"
 #include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
+#include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/unfinished_work.h"
 
+#include <sys/prctl.h>
 #include <unistd.h>
 
+#include <csignal>
+#include <limits>
 #include <utility>
 
 namespace mmm::mond {
@@ -37,7 +42,11 @@ void LeaseRenewal::share_policy()
         return;
     }
     // Until the configuration is read, the host keeps a lease that it has, and takes no new one.
-    auto policy = policy_.lease().value_or(model::LeasePolicy{.is_recorded = true});
+    auto policy = policy_.lease().value_or(
+        model::LeasePolicy{
+            .is_in_maintenance = mysql::read_host_lease(settings_.resource).is_suspended,
+            .is_recorded = true,
+            .nodes = std::numeric_limits<std::uint16_t>::max()});
     policy.has_pacemaker = has_pacemaker_;
     *shared_ = policy;
 }
@@ -75,9 +84,30 @@ void LeaseRenewal::look()
             ::close_range(STDERR_FILENO + 1, ~0U, 0);
             log::open_again();
             make_haste();
-            keep_host_lease(call_, settings_, [this] { return shared_->load(); });
+            renew_in_child();
         },
         [](const Message&) {}));
+}
+
+/// In maintenance no monitor restarts a daemon that was killed. The child then survives it, and
+/// gives the lease up.
+void LeaseRenewal::renew_in_child()
+{
+    const auto is_orphan = [daemon = ::getppid()] { return ::getppid() != daemon; };
+    keep_host_lease(
+        call_,
+        settings_,
+        [&] {
+            auto policy = shared_->load();
+            ::prctl(PR_SET_PDEATHSIG, policy.is_in_maintenance ? 0 : SIGKILL);
+            policy.has_pacemaker = policy.has_pacemaker && !is_orphan();
+            return policy;
+        },
+        [&] {
+            return !is_orphan() ||
+                   (mysql::read_host_lease(settings_.resource).is_held() &&
+                    !ProcessLock::holder(mysql::mond_lock_path(settings_.resource)));
+        });
 }
 
 void keep_lease_of_start(const ocf::Call& call)

@@ -36,6 +36,7 @@ public:
 
 private:
     void look();
+    void renew_in_child();
 
     const ocf::Call& call_;
     const mysql::Settings& settings_;

@@ -41,6 +41,8 @@ constexpr std::chrono::seconds timing_interval{10};
 /// Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the server is
 /// gone. Pacemaker may need 20 s (dc-deadtime) to elect the coordinator that orders the stop.
 constexpr std::chrono::seconds time_for_a_stop{30};
+/// A firewall reload can bring back a saved lease, which must not get to run out.
+constexpr std::chrono::seconds stale_lease_interval{1};
 
 class LeaseRounds {
 public:
@@ -69,7 +71,6 @@ public:
             group_.reset();
             membership_.reset();
             heard_ = {};
-            unfenced_.clear();
             is_quorate_ = false;
         }
         // A Corosync that was killed leaves its file, and the others then take this host for lost.
@@ -264,6 +265,11 @@ private:
         enforce_at_ = Deadline::after(model::renewal_interval);
         fenced_.keep_out(members_);
         if (!lease_.is_held()) {
+            if (clean_up_at_.passed()) {
+                clean_up_at_ = Deadline::after(stale_lease_interval);
+                // Without nftables this fails, and there are no rules.
+                static_cast<void>(mysql::remove_stale_lease_rules(settings_.port));
+            }
             return;
         }
         lease_.looked_ms = members_.empty() ? lease_.looked_ms : uptime_ms();
@@ -317,7 +323,7 @@ private:
             // After a revocation the others must first notice that this host has left, and fence
             // it.
             guard_rejoin(
-                settings_.port, peers_, is_revoked_ ? 3 * length_ : std::chrono::milliseconds());
+                settings_, peers_, is_revoked_ ? 3 * length_ : std::chrono::milliseconds());
         }
         const bool has_run_out = lease_.left(uptime_ms()).count() == 0;
         if (std::exchange(had_run_out_, has_run_out) == has_run_out || !lease_.ended.empty()) {
@@ -361,6 +367,7 @@ private:
     std::chrono::milliseconds length_{lease_.length_ms};
     Deadline timing_at_ = Deadline::after({});
     Deadline enforce_at_ = Deadline::after({});
+    Deadline clean_up_at_ = Deadline::after(stale_lease_interval);
     Deadline unstopped_at_ = Deadline::after(time_for_a_stop);
     bool is_revoked_ = false;
     bool is_protected_ = false;

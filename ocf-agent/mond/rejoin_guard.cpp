@@ -14,9 +14,12 @@
 #include "lib/net/icmp.h"
 #include "lib/net/packet_filter.h"
 #include "lib/net/tcp_knock.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <string>
 #include <utility>
@@ -28,7 +31,10 @@ namespace {
 using model::PeerState;
 using model::RejoinStep;
 
-constexpr std::chrono::seconds rejoin_interval{1};
+/// Linux sends one ICMP error a second to each address.
+constexpr std::chrono::milliseconds rejoin_interval{1500};
+/// A server counts each probe that it accepts towards max_connect_errors.
+constexpr std::chrono::seconds pause_after_accepted_probe{10};
 constexpr std::chrono::milliseconds peer_probe_budget{500};
 constexpr std::chrono::seconds address_query_budget{5};
 /// The kernel ends the isolation after this time, so a killed guard cannot lock the host out.
@@ -36,24 +42,15 @@ constexpr std::chrono::seconds stay_away_lifetime{20};
 /// Firewalls that drop pings usually pass pcsd's port between the nodes.
 constexpr std::uint16_t pcsd_port = 2224;
 
-PeerState probe_address(const net::IpAddress& address, unsigned port)
+int knock(const net::IpAddress& address, std::uint16_t port)
 {
-    const auto deadline = Deadline::after(peer_probe_budget);
-    const net::Knock server(address, static_cast<std::uint16_t>(port));
-    const bool answers_ping = net::answers_ping(address, deadline).value_or(false);
-    if (server.outcome(deadline) == ECONNREFUSED) {
-        return PeerState::without_server;
-    }
-    const int pcsd =
-        answers_ping ? 0
-                     : net::Knock(address, pcsd_port).outcome(Deadline::after(peer_probe_budget));
-    return pcsd == 0 || pcsd == ECONNREFUSED ? PeerState::reachable : PeerState::unreachable;
+    return net::Knock(address, port).outcome(Deadline::after(peer_probe_budget));
 }
 
 class RejoinGuard {
 public:
-    RejoinGuard(unsigned port, const std::vector<std::uint32_t>& peers)
-        : port_(port)
+    RejoinGuard(const mysql::Settings& settings, const std::vector<std::uint32_t>& peers)
+        : settings_(settings)
     {
         isolate(true);
         for (const auto node : peers) {
@@ -68,23 +65,41 @@ public:
     {
         for (auto last = RejoinStep::stay_away;;) {
             const auto next = Deadline::after(rejoin_interval);
+            // The rules of the ended lease would drop the probes.
+            const bool probes =
+                earliest.passed() && mysql::read_host_lease(settings_.resource).ended.empty();
             const auto step =
-                earliest.passed() ? model::next_rejoin_step(probe_peers()) : RejoinStep::stay_away;
+                probes ? model::next_rejoin_step(probe_peers()) : RejoinStep::stay_away;
             if (step == RejoinStep::finish || !is_needed()) {
                 break;
             }
-            // A network that returns in the middle of a probe looks like a partial one, but only
-            // once.
-            isolate(step == RejoinStep::stay_away && last == RejoinStep::stay_away);
-            last = step;
-            report(earliest.passed() && is_isolated_);
-            pause_for(next.remaining());
+            // A probe may be lost, or the network may return in the middle of one.
+            isolate(
+                std::exchange(last, step) == step ? step == RejoinStep::stay_away : is_isolated_);
+            report(probes && is_isolated_ && step == RejoinStep::stay_away);
+            pause_for(probes ? next.remaining() : model::renewal_interval);
         }
         isolate(false);
         report(false);
     }
 
 private:
+    PeerState probe(const net::IpAddress& address)
+    {
+        if (!net::answers_ping(address, Deadline::after(peer_probe_budget)).value_or(false) &&
+            !std::ranges::contains(std::array{0, ECONNREFUSED}, knock(address, pcsd_port))) {
+            return PeerState::unreachable;
+        }
+        if (!trust_acceptance_until_.passed()) {
+            return PeerState::serving;
+        }
+        const int outcome = knock(address, static_cast<std::uint16_t>(settings_.port));
+        if (outcome == 0) {
+            trust_acceptance_until_ = Deadline::after(pause_after_accepted_probe);
+        }
+        return outcome == 0 || outcome == ENETUNREACH ? PeerState::serving : PeerState::reachable;
+    }
+
     std::vector<PeerState> probe_peers()
     {
         std::vector<PeerState> states;
@@ -92,7 +107,7 @@ private:
         for (const auto& links : peers_) {
             auto state = PeerState::unreachable;
             for (const auto& address : links) {
-                state = state == PeerState::unreachable ? probe_address(address, port_) : state;
+                state = state == PeerState::unreachable ? probe(address) : state;
             }
             if (state == PeerState::unreachable) {
                 unreachable_.push_back(net::to_text(links.front()));
@@ -116,7 +131,7 @@ private:
     {
         if (std::exchange(is_isolated_, is_wanted) || is_wanted) {
             const auto lifetime = is_wanted ? stay_away_lifetime : std::chrono::seconds();
-            log::failure(net::run_filter_commands(net::stay_away_rules(port_, lifetime)));
+            log::failure(net::run_filter_commands(net::stay_away_rules(settings_.port, lifetime)));
         }
     }
 
@@ -135,7 +150,8 @@ private:
         }
     }
 
-    unsigned port_;
+    const mysql::Settings& settings_;
+    Deadline trust_acceptance_until_ = Deadline::after({});
     std::vector<std::vector<net::IpAddress>> peers_;
     std::vector<std::string> unreachable_;
     bool is_isolated_ = false;
@@ -145,14 +161,16 @@ private:
 } // namespace
 
 void guard_rejoin(
-    unsigned port, const std::vector<std::uint32_t>& peers, std::chrono::milliseconds at_least)
+    const mysql::Settings& settings,
+    const std::vector<std::uint32_t>& peers,
+    std::chrono::milliseconds at_least)
 {
     if (peers.empty()) {
         return; // the process that has seen the lease end has started the guard
     }
-    log::failure(run_in_background("mmm-rejoin", {}, [port, peers, at_least] {
+    log::failure(run_in_background("mmm-rejoin", {}, [settings, peers, at_least] {
         const auto earliest = Deadline::after(at_least);
-        RejoinGuard(port, peers).run(earliest);
+        RejoinGuard(settings, peers).run(earliest);
     }));
 }
 

@@ -4,6 +4,8 @@
 // next_rejoin_step() of lib/model/writer/host_lease.h decides.
 #pragma once
 
+#include "lib/node/settings.h"
+
 #include <chrono>
 #include <cstdint>
 #include <vector>
@@ -13,6 +15,8 @@ namespace mmm::mond {
 /// Starts a background process, because Pacemaker's stop ends mmm_mond. `peers` are Corosync's ids
 /// of the other members at the last renewal. The host stays away for `at_least` in any case.
 void guard_rejoin(
-    unsigned port, const std::vector<std::uint32_t>& peers, std::chrono::milliseconds at_least);
+    const mysql::Settings& settings,
+    const std::vector<std::uint32_t>& peers,
+    std::chrono::milliseconds at_least);
 
 } // namespace mmm::mond

@@ -9,9 +9,10 @@
 #include "lib/cluster/membership.h"
 #include "lib/cluster/process_group.h"
 #include "lib/cluster/read_cluster_view.h"
-#include "lib/model/cluster/fence_devices.h"
+#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/lease_fencing.h"
 #include "lib/model/writer/host_lease.h"
+#include "lib/net/tcp_knock.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/term_store.h"
 #include "stonith/lease/lease_fence.h"
@@ -31,6 +32,7 @@ constexpr std::chrono::seconds look_budget{5};
 /// Pacemaker repeats a failed fencing at once, and keeps each attempt in its history.
 constexpr std::chrono::seconds patience_as_last_level{15};
 constexpr std::chrono::milliseconds pause_between_tries{500};
+constexpr std::chrono::milliseconds knock_budget{300};
 
 /// Asks Corosync itself, since Pacemaker's status may lag behind.
 Result<std::vector<std::uint32_t>> read_quorate_members()
@@ -55,6 +57,24 @@ Result<> for_each_database(const model::ClusterView& view, const auto& act)
                                   .read_last(Deadline::after(look_budget));
             RETURN_IF_ERROR(last);
             RETURN_IF_ERROR(act(database, *last));
+        }
+    }
+    return {};
+}
+
+/// While the cluster was stopped, somebody may have started the server by hand, without a lease.
+Result<> check_has_no_unknown_server(
+    const model::ClusterNode& node, const model::ResourceDefinition& database)
+{
+    if (node.is_expected) {
+        return {};
+    }
+    const auto addresses = cluster::read_link_addresses(node.id, Deadline::after(look_budget));
+    RETURN_IF_ERROR(addresses);
+    const auto port = static_cast<std::uint16_t>(mysql::configured_settings(database).port);
+    for (const auto& address : *addresses) {
+        if (net::Knock(address, port).outcome(Deadline::after(knock_budget)) == 0) {
+            return Error{Errc::refused, "its server runs outside the cluster; stop that server"};
         }
     }
     return {};
@@ -119,9 +139,9 @@ private:
             cluster::read_cluster_view(cluster::PacemakerTools(), Deadline::after(look_budget));
         RETURN_IF_ERROR(view);
         const auto& configuration = view->configuration;
+        const auto fencing = model::view_fencing(*view);
         const bool has_next_level =
-            model::levels_of(configuration, target_).size() > 1 ||
-            std::ranges::count_if(configuration.resources, model::is_fence_device) > 1;
+            !contains(fencing.only_by_lease, target_) && !contains(fencing.uncovered, target_);
         is_final_ = has_next_level;
         const auto* node = view->status.find_node(target_);
         if (node == nullptr || node->id == 0) {
@@ -133,9 +153,11 @@ private:
         const auto members = read_quorate_members();
         RETURN_IF_ERROR(members);
         if (!std::ranges::contains(*members, node->id)) {
-            return for_each_database(*view, [&](const auto& database, const auto& last) {
-                return fence_by_lease(*view, database, last, target_);
-            });
+            return for_each_database(
+                *view, [&](const auto& database, const auto& last) -> Result<> {
+                    RETURN_IF_ERROR(check_has_no_unknown_server(*node, database));
+                    return fence_by_lease(*view, database, last, target_);
+                });
         }
         // A power device restarts the host, which also repairs it.
         if (!has_next_level) {
@@ -173,6 +195,7 @@ private:
             revoked_ms_ = uptime_ms();
             break;
         case model::MemberStep::end_corosync:
+            RETURN_IF_ERROR(check_could_be_fenced(view, target_, members));
             if (!std::exchange(has_ended_corosync_, true)) {
                 return cluster::end_corosync_on(node.id, Deadline::after(look_budget));
             }

@@ -128,7 +128,7 @@ def power_off_writer_and_slave(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(longest=41)
+@scenario(longest=41, restarts=1)
 def power_off_both_replicas(scene):
     """The writer alone is left, without quorum and without anybody who acknowledges: it closes."""
     forecasts(scene, "stops", scene.other, "slave1", quorum=False)

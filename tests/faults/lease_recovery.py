@@ -193,3 +193,35 @@ def all_cluster_daemons_stop_in_maintenance(scene):
         scene.wait(f"node={node}:online", 120)
     scene.shell(scene.writer_, "crm_resource --wait; pcs property unset maintenance-mode", within=120)
     await_leases(scene)
+
+
+@scenario(longest=3)
+def mmm_mond_is_killed_in_maintenance(scene):
+    """No monitor restarts it, so the host gives its lease up. A saved ruleset does not bring the lease back."""
+    scene.shell("slave1", "nft list ruleset >/run/saved.nft")
+    with maintenance(scene, scene.writer_):
+        scene.signal(scene.writer_, "KILL", "mmm_mond")
+        for node in scene.nodes:
+            scene.wait_for(f"the end of the lease of {node}", lambda node=node: not has_lease(scene, node))
+        scene.shell("slave1", "nft -f /run/saved.nft")
+        scene.wait_for("the end of the reloaded lease", lambda: not has_lease(scene, "slave1"), 3)
+        scene.writes_for(5)
+    await_leases(scene)
+
+
+@scenario(longest=90, restarts=1, stops_writes="a server runs outside the cluster",
+          moves=Either(0, 1, FIRST_READY))
+def a_missing_host_runs_its_server_by_hand(scene):
+    """After a stop of the whole cluster only the masters start it, and the slave runs a server without a lease."""
+    await_leases(scene)
+    for node in (scene.other, "slave1", scene.writer_):
+        scene.shell(node, "systemctl stop corosync", within=120)
+    scene.shell("slave1", "setsid mysqld --user=mysql --read-only --skip-slave-start >/dev/null 2>&1 &")
+    scene.wait("mysqld=slave1:up")
+    for node in (scene.writer_, scene.other):
+        scene.shell(node, "systemctl start pacemaker", within=120)
+    scene.wait_for("a refusal", lambda: any("runs outside the cluster" in scene.new_log(node)
+                                            for node in (scene.writer_, scene.other)), 120)
+    scene.shell("slave1", "mysqladmin shutdown")
+    scene.writes_go_on(120)
+    scene.shell("slave1", "systemctl start pacemaker", within=120)

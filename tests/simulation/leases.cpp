@@ -250,6 +250,11 @@ Result<> protect_lease(
     return {};
 }
 
+Result<> remove_stale_lease_rules(unsigned /*port*/)
+{
+    return {};
+}
+
 Result<> keep_fenced_hosts_out(unsigned /*port*/, const model::FencedHosts& hosts)
 {
     auto& addresses = world().here().keeps_out;
@@ -273,7 +278,7 @@ namespace mond {
 
 /// A simulated node returns only by a boot.
 void guard_rejoin(
-    unsigned /*port*/,
+    const mysql::Settings& /*settings*/,
     const std::vector<std::uint32_t>& /*peers*/,
     std::chrono::milliseconds /*at_least*/)
 {

@@ -172,10 +172,8 @@ RejoinStep next_rejoin_step(const std::vector<PeerState>& peers)
     if (!std::ranges::contains(peers, PeerState::unreachable)) {
         return RejoinStep::finish;
     }
-    // If no node answers, a firewall may drop the probes and pass Corosync's packets.
-    const bool would_disturb = std::ranges::contains(peers, PeerState::reachable) &&
-                               !std::ranges::contains(peers, PeerState::without_server);
-    return would_disturb ? RejoinStep::stay_away : RejoinStep::allow;
+    return std::ranges::contains(peers, PeerState::serving) ? RejoinStep::stay_away
+                                                            : RejoinStep::allow;
 }
 
 void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std::int64_t at_ms)

@@ -123,7 +123,8 @@ FencedServerStep next_step_for(const FencedServer& server);
 enum class PeerState {
     unreachable,
     reachable,
-    without_server ///< reachable, and it refuses connections to the server's port
+    serving ///< its server answers, or its mmm_mond keeps this host out, which it does only with
+            ///< quorum
 };
 
 enum class RejoinStep {
@@ -133,8 +134,7 @@ enum class RejoinStep {
 };
 
 /// A node that reaches only some members makes Corosync form its ring again and again, which stops
-/// all renewals. It must still return to a node that has lost quorum, and so has stopped its
-/// server.
+/// all renewals. It stays away only on evidence, because the others may need its vote.
 RejoinStep next_rejoin_step(const std::vector<PeerState>& peers);
 
 /// What a host knows of the other hosts' leases.

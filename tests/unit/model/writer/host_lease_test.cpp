@@ -204,10 +204,10 @@ TEST_F(ALeaseInMaintenance, IsWithdrawnWithoutPacemakerUntilTheMaintenanceEnds)
 TEST(AFencedHost, StaysAwayOnlyWhileItWouldDisturbAHostThatServes)
 {
     using enum PeerState;
-    EXPECT_EQ(next_rejoin_step({reachable, unreachable}), RejoinStep::stay_away);
-    EXPECT_EQ(next_rejoin_step({without_server, unreachable}), RejoinStep::allow);
+    EXPECT_EQ(next_rejoin_step({serving, unreachable}), RejoinStep::stay_away);
+    EXPECT_EQ(next_rejoin_step({reachable, unreachable}), RejoinStep::allow);
     EXPECT_EQ(next_rejoin_step({unreachable, unreachable}), RejoinStep::allow);
-    EXPECT_EQ(next_rejoin_step({reachable, without_server}), RejoinStep::finish);
+    EXPECT_EQ(next_rejoin_step({reachable, serving}), RejoinStep::finish);
 }
 
 TEST(TheLeaseOfALostHost, IsUnknownToAHostThatHasBeenWithoutQuorum)
