@@ -130,7 +130,8 @@ def failover_after_a_restored_configuration(scene):
     await_two_copies(scene)
 
 
-@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=69, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, lab=OWN_DISKS, longest=69, stops_writes=ONLY_COPY,
+          restarts=1)
 def no_notes_after_a_power_cut(scene):
     """The writer and the only replica with the last commits lose their power, and that replica boots without its notes.
     The other master is refused until the writer is back."""
@@ -178,7 +179,7 @@ def full_system_disk_stops_acknowledgements(scene):
     scene.wait_for(f"status not to name {NOTES}", lambda: not is_told(), 60)
 
 
-@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=30, stops_writes=ONLY_COPY)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=30, stops_writes=ONLY_COPY, restarts=1)
 def full_system_disk_hides_a_power_cut(scene):
     """A former writer cannot write its notes, and it alone receives when both masters lose their power. It boots first:
     it has acknowledged nothing, or is refused until the writer is back."""

@@ -115,7 +115,7 @@ def cold_start_without_the_other_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=1, servers=BOTH, longest=23, lab=SYNCED_RELAY_LOG)
+@scenario(moves=1, servers=BOTH, longest=23, lab=SYNCED_RELAY_LOG, restarts=1)
 def power_off_writer_and_slave(scene):
     """Two of three hosts are gone, with sync_relay_log=1: without quorum nobody serves; one comes back, and with it the writes."""
     forecasts(scene, "stops", scene.writer_, "slave1", quorum=False)
@@ -190,7 +190,7 @@ def a_replica_loses_what_was_not_synced(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=53, stops_writes=ONLY_COPY)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=53, stops_writes=ONLY_COPY, restarts=1)
 def writer_and_replica_lose_what_was_not_synced(scene):
     """The writer and the only replica that has acknowledged the last writes lose their power together. The other master is refused
     until the writer is back, and nothing is missing."""
@@ -262,7 +262,7 @@ def replicas_cannot_read_their_source(scene):
         scene.wait_for(f"the end of the doubt about {node}", lambda node=node: not scene.attribute(node, "mmm-unproven-mysql"))
 
 
-@scenario(moves=Either(0, 1, FIRST_READY), longest=44, stops_writes=ONLY_COPY)
+@scenario(moves=Either(0, 1, FIRST_READY), longest=44, stops_writes=ONLY_COPY, restarts=1)
 def the_only_acknowledging_replica_cannot_read_its_source(scene):
     """The last writes are in the slave's relay log alone when it loses its power with the writer, and its master.info or
     relay-log.info is empty afterwards: the other master gets these writes, or is refused until the last writer is back."""

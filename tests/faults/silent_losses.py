@@ -177,7 +177,7 @@ def a_flush_on_a_lost_master(scene):
     switch_on(scene, scene.other)
 
 
-@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True)
+@scenario(moves=ANY, servers=BOTH, longest=150, spoils=True, restarts=1)
 def a_writer_without_state_files(scene):
     """The new writer cannot write to /var/lib/mmm-ha. Then both masters lose power, and only the writer returns."""
     for node in (scene.other, scene.writer_):  # its files may tell of a loss in an earlier scenario, until it opens

@@ -166,7 +166,8 @@ def cut_the_masters_power(scene):
     scene.cut_power_at_once(scene.writer_, scene.other, unsynced=(scene.writer_,))
 
 
-@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=87, stops_writes=ONLY_COPY)
+@scenario(moves=1, servers=BOTH, lab=(*OWN_DISKS, "--my-cnf", "sync_relay_log=1"), longest=87, stops_writes=ONLY_COPY,
+          restarts=1)
 def syncs_are_switched_off_for_an_import(scene):
     """SET GLOBAL has switched the writer's syncs off. Only the other master has the last commits when both masters lose
     their power. The last writer boots first, and is refused. The other master, whose relay log is synced, takes over
