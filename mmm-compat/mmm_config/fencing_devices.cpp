@@ -175,8 +175,11 @@ bool wants_lease_fencing(
     if (!wish.empty() || !model::why_no_lease_fencing(config).empty()) {
         return wish == "yes";
     }
+    // Any enabled resource may come to run on any host, as on one that Pacemaker has never seen.
+    const model::ClusterNode any_host{.name = {}, .unclean = true, .attributes = {}};
     return std::ranges::any_of(configuration.resources, model::is_lease_device) ||
            (model::obstacle_to_lease(configuration).empty() &&
+            model::resource_needing_power_fencing({{}, configuration}, any_host).empty() &&
             (model::watchdog_of(config) || (!has_fencing(current) && !fencing_later)));
 }
 

@@ -7,7 +7,7 @@ mmm_library(mmm_mond_parts
     checks/check_table.cpp checks/damage_watch.cpp checks/failover_logins.cpp checks/option_watch.cpp checks/reach_watch.cpp checks/role_links.cpp
     checks/published_facts.cpp checks/session_watch.cpp checks/stale_failures.cpp checks/trying_client.cpp checks/writer_probe.cpp
     cluster_contact.cpp untold_clients.cpp commit_progress.cpp page_lists.cpp fenced_hosts.cpp fenced_server.cpp lease_renewal.cpp lease_rounds.cpp
-    lease_record.cpp rejoin_guard.cpp)
+    lease_record.cpp other_leases.cpp rejoin_guard.cpp)
 target_link_libraries(mmm_mond_parts PUBLIC ocf_mysql_actions mmm_icmp PRIVATE ocf_vip_actions PkgConfig::QB mmm_health_file mmm_corosync mmm_cluster_view)
 mmm_program(mmm_mond main.cpp)
 target_link_libraries(mmm_mond PRIVATE mmm_mond_parts)

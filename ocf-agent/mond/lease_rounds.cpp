@@ -11,8 +11,8 @@
 #include "lib/cluster/membership.h"
 #include "lib/cluster/process_group.h"
 #include "lib/node/client_hold.h"
-#include "ocf-agent/mond/fenced_hosts.h"
 #include "ocf-agent/mond/fenced_server.h"
+#include "ocf-agent/mond/other_leases.h"
 #include "ocf-agent/mond/rejoin_guard.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -23,7 +23,6 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
-#include <set>
 #include <utility>
 
 namespace mmm::mond {
@@ -54,7 +53,7 @@ public:
         , settings_(settings)
         , read_policy_(read_policy)
         , lease_(mysql::read_host_lease(settings.resource))
-        , fenced_(call, settings)
+        , others_(call, settings)
         , stopper_(call, settings)
     {
         follow_policy();
@@ -70,7 +69,7 @@ public:
             lease_.lose_contact("Corosync has ended", !policy_.has_pacemaker, uptime_ms());
             group_.reset();
             membership_.reset();
-            heard_ = {};
+            others_.forget_times();
             is_quorate_ = false;
         }
         // A Corosync that was killed leaves its file, and the others then take this host for lost.
@@ -88,7 +87,7 @@ private:
     void follow_policy()
     {
         policy_ = read_policy_();
-        lease_.follow(policy_, members_.size());
+        lease_.follow(policy_, others_.members().size());
     }
 
     bool connect()
@@ -145,7 +144,7 @@ private:
             .host = call_.environment.node,
             .time_ms = is_wanted && is_enforced ? length_.count() : 0,
             .ring = lease_.ring,
-            .unfenced = unfenced_};
+            .unfenced = others_.unfenced()};
     }
 
     /// False if no messages pass.
@@ -164,7 +163,7 @@ private:
         }
         if (is_wanted) {
             lease_.renew(asked_ms, length_);
-            peers_ = members_;
+            peers_ = others_.members();
             std::erase(peers_, group_->own_node());
         } else if (lease_.is_held()) {
             serve_without_lease();
@@ -184,9 +183,8 @@ private:
         const auto changes = messages ? membership_->changes() : messages.error();
         RETURN_IF_ERROR(changes);
         for (const auto& change : *changes) {
-            lease_.notice(change, members_.empty(), uptime_ms());
-            heard_.notice(change, uptime_ms());
-            members_ = change.members;
+            lease_.notice(change, others_.members().empty(), uptime_ms());
+            others_.notice(change);
             is_quorate_ = change.quorate.value_or(is_quorate_);
         }
         if (!changes->empty()) {
@@ -194,76 +192,36 @@ private:
         }
         for (const auto& each : *messages) {
             if (const auto message = LeaseMessage::parse(each.text)) {
-                RETURN_IF_ERROR(hear(*message, each));
+                hear(*message, each.node);
+                if (const auto answer = others_.hear(*message, each)) {
+                    RETURN_IF_ERROR(group_->send(answer->to_text()));
+                }
             }
         }
         return {};
     }
 
-    Result<> hear(const LeaseMessage& message, const cluster::ProcessGroup::Message& sent)
+    /// Takes from a message what concerns this host's own lease.
+    void hear(const LeaseMessage& message, std::uint32_t sender)
     {
-        switch (message.kind) {
-        case LeaseMessage::Kind::renewal:
-            hear_renewal(message, sent);
-            [[fallthrough]];
-        case LeaseMessage::Kind::suspension:
-            if (message.ring == lease_.ring && message.unfenced.contains(group_->own_node())) {
-                lease_.maintenance.confirmations.insert(sent.node);
-            }
-            break;
-        case LeaseMessage::Kind::revocation:
-            if (message.node == group_->own_node()) {
-                is_revoked_ = true;
-                lease_.end("the cluster has revoked this host's lease");
-                enforce();
-            }
-            break;
-        case LeaseMessage::Kind::order:
-            unfenced_.erase(message.node);
-            [[fallthrough]];
-        case LeaseMessage::Kind::question:
-            return answer_fence_agent(message);
-        case LeaseMessage::Kind::answer:
-            break;
+        auto& maintenance = lease_.maintenance;
+        if (message.kind == LeaseMessage::Kind::renewal && message.time_ms.value_or(0) == 0) {
+            maintenance.is_withdrawing |= maintenance.is_on;
         }
-        return {};
-    }
-
-    void hear_renewal(const LeaseMessage& message, const cluster::ProcessGroup::Message& sent)
-    {
-        const std::chrono::milliseconds length(message.time_ms.value_or(0));
-        heard_.hear(sent.node, length, sent.at_ms);
-        if (length.count() == 0) {
-            lease_.maintenance.is_withdrawing |= lease_.maintenance.is_on;
-        } else if (message.ring == lease_.ring) { // not one that a frozen host has had in its queue
-            unfenced_.insert(sent.node);
+        if (message.ring == lease_.ring && message.unfenced.contains(group_->own_node())) {
+            maintenance.confirmations.insert(sender);
         }
-    }
-
-    Result<> answer_fence_agent(const LeaseMessage& message)
-    {
-        LeaseMessage answer{
-            .kind = LeaseMessage::Kind::answer,
-            .host = call_.environment.node,
-            .request = message.request};
-        if (std::ranges::contains(members_, message.node)) {
-            answer.refusal = "it is a member of the cluster";
-        } else if (message.kind == LeaseMessage::Kind::order) {
-            fenced_.add_and_answer(message, answer);
-            return {};
-        } else if (const auto left = heard_.left_of(message.node, uptime_ms())) {
-            answer.time_ms = left->count();
-        } else if (heard_.has_withdrawn(message.node)) {
-            answer.refusal = "it was serving without a lease";
+        if (message.kind == LeaseMessage::Kind::revocation && message.node == group_->own_node()) {
+            is_revoked_ = true;
+            lease_.end("the cluster has revoked this host's lease");
+            enforce();
         }
-        RETURN_IF_ERROR(group_->send(answer.to_text()));
-        return {};
     }
 
     void enforce()
     {
         enforce_at_ = Deadline::after(model::renewal_interval);
-        fenced_.keep_out(members_);
+        others_.keep_fenced_out();
         if (!lease_.is_held()) {
             if (clean_up_at_.passed()) {
                 clean_up_at_ = Deadline::after(stale_lease_interval);
@@ -272,7 +230,7 @@ private:
             }
             return;
         }
-        lease_.looked_ms = members_.empty() ? lease_.looked_ms : uptime_ms();
+        lease_.looked_ms = others_.members().empty() ? lease_.looked_ms : uptime_ms();
         // First, so that no rules are left without a note.
         const auto noted = mysql::note_host_lease(settings_.resource, lease_);
         const auto enforced = noted ? mysql::enforce_lease(settings_, lease_) : noted;
@@ -355,13 +313,10 @@ private:
     const std::function<model::LeasePolicy()>& read_policy_;
     model::LeasePolicy policy_;
     model::HostLease lease_;
-    model::HeardLeases heard_;
-    std::set<std::uint32_t> unfenced_;
-    FencedHostKeeper fenced_;
+    OtherLeases others_;
     FencedServerStopper stopper_;
     std::optional<cluster::Membership> membership_;
     std::optional<cluster::ProcessGroup> group_;
-    std::vector<std::uint32_t> members_;
     std::vector<std::uint32_t> peers_; ///< the other members at the last renewal
     bool is_quorate_ = false;
     std::chrono::milliseconds length_{lease_.length_ms};

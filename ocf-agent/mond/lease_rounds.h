@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Renews the kernel's part of this host's lease while Corosync's messages pass, hears the renewals
-// of the other hosts, and answers fence_mmm_lease. lib/model/writer/host_lease.h decides.
+// Renews this host's lease in the kernel while Corosync's messages pass, and hands the messages of
+// the other hosts to other_leases.h. lib/model/writer/host_lease.h decides.
 #pragma once
 
 #include "lib/model/writer/host_lease.h"

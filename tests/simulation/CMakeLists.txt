@@ -45,7 +45,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/lib/node/settings.cpp PROPERTI
     COMPILE_DEFINITIONS "settings_of=settings_from_parameters;read_accounts=accounts_from_file")
 
 mmm_simulated(simulated_mond ocf-agent/mond cluster_contact.cpp commit_guard.cpp writer_task.cpp daemon_call.cpp failure_report.cpp judging.cpp lease_keeper.cpp server_life.cpp
-    fenced_hosts.cpp fenced_server.cpp lease_record.cpp lease_rounds.cpp replica_watch.cpp)
+    fenced_hosts.cpp fenced_server.cpp lease_record.cpp lease_rounds.cpp other_leases.cpp replica_watch.cpp)
 mmm_simulated(simulated_fencing stonith/lease lease_fence.cpp)
 
 mmm_simulated(simulated_runtime ocf-agent/runtime environment.cpp metadata.cpp run_agent.cpp)

@@ -132,6 +132,33 @@ void check_votes(Review& at)
     }
 }
 
+void add_uncovered_host(Review& at, const std::string& host)
+{
+    const auto& configuration = at.view.configuration;
+    const auto other = resource_needing_power_fencing(at.view, *at.view.status.find_node(host));
+    if (!other.empty() && std::ranges::any_of(configuration.resources, is_lease_device)) {
+        at.add({"cluster",
+                cat(host,
+                    " cannot be fenced by its lease while the resource ",
+                    other,
+                    " runs there"),
+                cat("add a power fencing device, or, if the resource may run twice for a moment: "
+                    "pcs resource meta ",
+                    other,
+                    " requires=quorum")})
+            .host = host;
+        return;
+    }
+    const bool has_levels = !levels_of(configuration, host).empty();
+    at.add({"cluster",
+            cat(has_levels ? "no fencing level has devices that can switch off "
+                           : "no fencing device covers ",
+                host,
+                ": if that host is lost, its roles do not fail over"),
+            has_levels ? "correct the levels (pcs stonith config)" : way_to_fence(host)})
+        .host = host;
+}
+
 void check_fencing_set_up(Review& at)
 {
     const auto fencing = view_fencing(at.view);
@@ -158,28 +185,7 @@ void check_fencing_set_up(Review& at)
         return;
     }
     for (const auto& host : fencing.uncovered) {
-        const auto other = resource_needing_power_fencing(at.view, *at.view.status.find_node(host));
-        if (!other.empty() && std::ranges::any_of(configuration.resources, is_lease_device)) {
-            at.add({"cluster",
-                    cat(host,
-                        " cannot be fenced by its lease while the resource ",
-                        other,
-                        " runs there"),
-                    cat("add a power fencing device, or, if the resource may run twice for a "
-                        "moment: pcs resource meta ",
-                        other,
-                        " requires=quorum")})
-                .host = host;
-            continue;
-        }
-        const bool has_levels = !levels_of(configuration, host).empty();
-        at.add({"cluster",
-                cat(has_levels ? "no fencing level has devices that can switch off "
-                               : "no fencing device covers ",
-                    host,
-                    ": if that host is lost, its roles do not fail over"),
-                has_levels ? "correct the levels (pcs stonith config)" : way_to_fence(host)})
-            .host = host;
+        add_uncovered_host(at, host);
     }
     if (fencing.configured) {
         return;
