@@ -118,6 +118,10 @@ ocf::Outcome monitor(const ocf::Call& call)
     } else if (const auto filled = check_found_server_has_data(call); !filled) {
         // Pacemaker stops a server after this code, but not after one that blames the host.
         return Outcome::failure(ExitCode::generic, filled.error().message);
+    } else if (has_had_host_lease(settings.resource)) {
+        // Pacemaker was restarted in maintenance, where no monitor runs. No other host can be
+        // fenced by its lease unless this host's daemon answers.
+        start_mond(call, false);
     }
     // Other actions wait for this one. When the daemon has told the cluster, this knows enough.
     const HangWatch watch(call.environment.resource, *pid, [] {

@@ -225,3 +225,34 @@ def a_missing_host_runs_its_server_by_hand(scene):
     scene.shell("slave1", "mysqladmin shutdown")
     scene.writes_go_on(120)
     scene.shell("slave1", "systemctl start pacemaker", within=120)
+
+
+@scenario(longest=20, timeouts=True, stops_writes="passive mode forbids a failover")
+def the_writer_is_cut_off_for_a_moment_in_passive_mode(scene):
+    """Nothing would replace it, so it is not fenced, and it resumes when the network is back."""
+    await_leases(scene)
+    scene.control("set_passive")
+    scene.wait_for("the end of the records", lambda: "mmm-leased" not in scene.shell(scene.other, "cibadmin -Q -o nodes"))
+    scene.net(scene.writer_, "cut")
+    scene.wait_for("a request to fence it", lambda: any("Requesting fencing" in scene.new_log(node) for node in scene.nodes))
+    scene.wait_for("its lease to run out", lambda: "the lease has run out" in scene.new_log(scene.writer_))
+    scene.net(scene.writer_, "heal")
+    scene.writes_go_on()
+    scene.wait(f"node={scene.writer_}:online", 120)
+    scene.wait("settled", 120)
+    scene.control("set_active")
+
+
+@scenario(moves=1, longest=20)
+def the_slave_restarts_pacemaker_in_node_maintenance_and_the_writer_is_lost(scene):
+    """The slave has its mmm_mond again, which answers the fence agent."""
+    await_leases(scene)
+    scene.shell(scene.other, "pcs node maintenance slave1 --wait", within=120)
+    scene.shell("slave1", "systemctl stop corosync; systemctl start pacemaker", within=120)
+    scene.wait_for("its daemon", lambda: "Result of probe operation for mysql on slave1" in scene.new_log("slave1")
+                   and scene.shell("slave1", "pgrep -x mmm-lease || true"), 90)
+    scene.power(scene.writer_, "off")
+    scene.wait(f"node={scene.writer_}:fenced")
+    scene.shell(scene.other, "pcs node unmaintenance slave1")
+    await_failover(scene)
+    host.switch_on(scene, scene.writer_)

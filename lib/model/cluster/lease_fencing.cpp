@@ -171,6 +171,11 @@ Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     if (!may_serve(view, database, *lost)) {
         return std::optional<std::vector<std::string>>();
     }
+    // Pacemaker would neither replace nor restart the server, which resumes if it is left alone.
+    if (parse_boolean(value_of(database.meta, "is-managed")) == false ||
+        parse_boolean(value_of(database.meta, "maintenance")) == true) {
+        return Error{Errc::refused, "the database is unmanaged"};
+    }
     if (last && last->writer == target) {
         if (auto why = why_writer_commits_alone(*last); !why.empty()) {
             return Error{Errc::refused, std::move(why)};

@@ -96,6 +96,11 @@ model::HostLease read_host_lease(const std::string& resource)
     return lease;
 }
 
+bool has_had_host_lease(const std::string& resource)
+{
+    return !read_state_file(model::stored_path("mysql-R.lease", resource)).empty();
+}
+
 Result<> note_host_lease(const std::string& resource, const model::HostLease& lease)
 {
     FieldWriter writer;

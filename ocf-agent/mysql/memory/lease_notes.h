@@ -33,6 +33,9 @@ void forget_lease_end(const std::string& resource);
 
 model::HostLease read_host_lease(const std::string& resource);
 
+/// True if this host has had a lease at any time since it booted.
+bool has_had_host_lease(const std::string& resource);
+
 Result<> note_host_lease(const std::string& resource, const model::HostLease& lease);
 
 /// Errors: the file is there, and cannot be read.

@@ -129,6 +129,15 @@ TEST_F(FencingByLease, NeedsNoLeaseOfAVoterOrAStoppedHostButOfOneThatWasNeverSee
     EXPECT_EQ(plan_for("s1"), "asks M1 M2 s2");
 }
 
+TEST_F(FencingByLease, WaitsUntilTheDatabaseIsManagedAgain)
+{
+    auto& meta = view.configuration.resources.front().meta;
+    meta["is-managed"] = "false";
+    EXPECT_EQ(plan_for("M1"), "the database is unmanaged");
+    meta["is-managed"] = "true";
+    EXPECT_EQ(plan_for("M1"), "asks M2 s1 s2");
+}
+
 TEST_F(FencingByLease, DeclinesOnlyForTheHostOnWhichAnotherResourceRuns)
 {
     add("job", "systemd:job", "s1");
