@@ -152,8 +152,8 @@ def the_writer_is_cut_off_in_maintenance(scene):
         scene.wait(f"node={scene.writer_}:offline")
     await_failover(scene)
     scene.net(scene.writer_, "heal")
-    scene.wait_for("its lease to end", lambda: "lost contact with the cluster during maintenance" in scene.new_log(scene.writer_))
-    scene.wait(f"node={scene.writer_}:online", 120)
+    for words in ("lost contact with the cluster during maintenance", "Result of start operation for mysql"):
+        scene.wait_for(words, lambda words=words: words in scene.new_log(scene.writer_), 120)
     scene.wait_back(scene.writer_)
 
 
