@@ -26,6 +26,10 @@ def has_lease(scene, node):
     return "mmm_lease" in scene.shell(node, "nft list tables")
 
 
+def await_no_records(scene, node):
+    scene.wait_for("the end of the records", lambda: "mmm-leased" not in scene.shell(node, "cibadmin -Q -o nodes"))
+
+
 def await_fencing_ready(scene):
     scene.wait("settled", 120)
     assert not scene.findings("fencing_faulty") + scene.findings("fencing_missing")
@@ -36,7 +40,7 @@ def maintenance(scene, node):
     """Runs the commands on the node."""
     await_leases(scene)
     scene.shell(node, "pcs property set maintenance-mode=true")
-    scene.wait_for("the end of the records", lambda: "mmm-leased" not in scene.shell(node, "cibadmin -Q -o nodes"))
+    await_no_records(scene, node)
     yield
     scene.shell(node, "pcs property unset maintenance-mode")
 
@@ -86,7 +90,8 @@ def other_resources_leave_the_lease_in_force(scene):
 def a_host_boots_with_a_saved_firewall(scene):
     """The slave's ruleset was saved with the lease's tables in it. The slave returns all the same."""
     await_leases(scene)
-    scene.run_on("slave1", "sh", "-ec", 'nft list ruleset >/etc/nftables.conf; printf %s "$1" >/usr/local/sbin/corosync;'
+    scene.run_on("slave1", "sh", "-ec",
+                 'nft list ruleset >/etc/nftables.conf; printf %s "$1" >/usr/local/sbin/corosync;'
                  "chmod 755 /usr/local/sbin/corosync; sync -f /etc", "sh", COROSYNC_AFTER_FIREWALL)
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
@@ -112,7 +117,8 @@ def a_fenced_master_stays_away_until_it_reaches_the_other(scene):
     masters = (scene.writer_, scene.other)
     await_leases(scene)
     scene.net(scene.writer_, "cut-from", scene.other)
-    fenced = scene.wait_for("a fenced master to stop", lambda: [node for node in masters if not has_lease(scene, node)], 90)
+    fenced = scene.wait_for("a fenced master to stop",
+                            lambda: [node for node in masters if not has_lease(scene, node)], 90)
     scene.writes_go_on()
     scene.stays(10, "it stays away", lambda: "mmm_away" in scene.shell(fenced[0], "nft list tables"))
     scene.net(scene.writer_, "heal")
@@ -232,9 +238,10 @@ def the_writer_is_cut_off_for_a_moment_in_passive_mode(scene):
     """Nothing would replace it, so it is not fenced, and it resumes when the network is back."""
     await_leases(scene)
     scene.control("set_passive")
-    scene.wait_for("the end of the records", lambda: "mmm-leased" not in scene.shell(scene.other, "cibadmin -Q -o nodes"))
+    await_no_records(scene, scene.other)
     scene.net(scene.writer_, "cut")
-    scene.wait_for("a request to fence it", lambda: any("Requesting fencing" in scene.new_log(node) for node in scene.nodes))
+    scene.wait_for("a request to fence it",
+                   lambda: any("Requesting fencing" in scene.new_log(node) for node in scene.nodes))
     scene.wait_for("its lease to run out", lambda: "the lease has run out" in scene.new_log(scene.writer_))
     scene.net(scene.writer_, "heal")
     scene.writes_go_on()
