@@ -144,7 +144,8 @@ private:
             log::warning(
                 cat("this host stays out of the cluster until it can reach ",
                     join(unreachable_, " and "),
-                    " again; check the network"));
+                    " again; check the network, or, if that node is gone permanently, run: pkill "
+                    "mmm-rejoin"));
         } else {
             log::notice("this host may rejoin the cluster");
         }

@@ -174,7 +174,7 @@ Result<std::optional<std::vector<std::string>>> plan_lease_fencing(
     // Pacemaker would neither replace nor restart the server, which resumes if it is left alone.
     if (parse_boolean(value_of(database.meta, "is-managed")) == false ||
         parse_boolean(value_of(database.meta, "maintenance")) == true) {
-        return Error{Errc::refused, "the database is unmanaged"};
+        return Error{Errc::refused, "the database is unmanaged; run: mmm_control set_active"};
     }
     if (last && last->writer == target) {
         if (auto why = why_writer_commits_alone(*last); !why.empty()) {

@@ -133,7 +133,7 @@ TEST_F(FencingByLease, WaitsUntilTheDatabaseIsManagedAgain)
 {
     auto& meta = view.configuration.resources.front().meta;
     meta["is-managed"] = "false";
-    EXPECT_EQ(plan_for("M1"), "the database is unmanaged");
+    EXPECT_EQ(plan_for("M1"), "the database is unmanaged; run: mmm_control set_active");
     meta["is-managed"] = "true";
     EXPECT_EQ(plan_for("M1"), "asks M2 s1 s2");
 }
