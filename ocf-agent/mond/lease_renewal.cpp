@@ -42,6 +42,7 @@ void LeaseRenewal::share_policy()
         return;
     }
     // Until the configuration is read, the host keeps a lease that it has, and takes no new one.
+    // The number of nodes is unknown, so no confirmations can make a majority yet.
     auto policy = policy_.lease().value_or(
         model::LeasePolicy{
             .is_in_maintenance = mysql::read_host_lease(settings_.resource).is_suspended,

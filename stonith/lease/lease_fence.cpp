@@ -26,7 +26,7 @@ constexpr std::chrono::seconds time_for_question{2};
 constexpr std::chrono::seconds time_for_order{6};
 
 /// Returns the longest rest of the lease that an answer has told of, once all `hosts` have
-/// answered. With `needs_anybody` it also waits for the first answer that tells of a lease.
+/// answered. With `needs_anybody` it also waits for the first answer that reports a lease.
 Result<std::optional<std::int64_t>> ask_hosts(
     cluster::ProcessGroup& group,
     LeaseMessage request,
