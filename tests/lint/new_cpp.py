@@ -9,14 +9,18 @@ import pathlib
 import re
 import shlex
 
-from new_files import complaints, needed, only_new
+from new_files import complaints, needed, only_changed, only_new
 
 # The analyzer follows each function's paths for a tenth of its usual steps, which would take a quarter of CI's time.
 SHORT_ANALYSIS = ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=22500")
 
 
 def check(tree):
-    paths = only_new(tree).cpp()
+    """MMM_LINT_SINCE names a commit that has passed. Files that have not changed since then are left out."""
+    tree = only_new(tree)
+    if since := os.environ.get("MMM_LINT_SINCE"):
+        tree = only_changed(tree, since)
+    paths = tree.cpp()
     if not paths:
         return []
     return (complaints(["cmake", "--preset", "tidy"], tree.root)

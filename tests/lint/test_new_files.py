@@ -11,7 +11,7 @@ import unittest
 import new_cpp
 import new_javascript
 import new_python
-from new_files import only_new
+from new_files import only_changed, only_new
 from tree import Skip, Tree
 
 REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
@@ -49,6 +49,19 @@ class TheNewFiles(InAFolder):
         self.git("mv", "kept", "just moved")
         self.write("untracked", "newer")
         self.assertEqual(only_new(Tree.of_repository(self.root), "base").paths, ["committed", "untracked"])
+
+    def test_that_have_changed_include_uncommitted_work(self):
+        self.git("init")
+        for name in ("same", "committed", "edited"):
+            self.write(name, name)
+        self.commit()
+        self.git("tag", "base")
+        self.write("committed", "another text")
+        self.commit()
+        self.write("edited", "another text")
+        self.write("untracked", "new")
+        changed = only_changed(Tree.of_repository(self.root), "base")
+        self.assertEqual(changed.paths, ["committed", "edited", "untracked"])
 
     def test_are_unknown_without_the_history(self):
         self.git("init")

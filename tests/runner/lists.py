@@ -6,6 +6,7 @@ import os
 
 from faults.ledger import PATH as LEDGER
 from runner.steps import LANES, CTest, PyTest
+from support.stage import RELEASE
 from support.waiting import PATIENCE
 
 CONFIGURED = ("tests/build --configure",)
@@ -35,18 +36,21 @@ PARTS = (
     "cluster/test_safe_defaults.TheReadOnlyMaster.*",  # the ring
     "cluster/test_safe_accounts.MariaDB1011.test_replication_is_encrypted_*",  # certificates
 )
-FAILOVERS = (
-    "faults/switchovers-cost-no-request.mariadb-10.11",
+BASIC_FAILOVERS = (
     "faults/kill-the-writers-server.mariadb-10.11",
+    "faults/kill-the-writers-server.mysql-8.0",
     "faults/power-off-the-writers-host.mariadb-10.11",
     "faults/cut-off-the-writer.mariadb-10.11",
+)
+FAILOVERS = (
+    *BASIC_FAILOVERS,
+    "faults/switchovers-cost-no-request.mariadb-10.11",
     "faults/the-writer-is-cut-off-under-a-cancelling-client.mariadb-10.11",
     "faults/any-sql-through-a-move-and-two-kills.mariadb-10.11",
     "faults/without-a-switch-the-writers-daemons-stand-still.mariadb-10.11",
     "faults/pacemaker-restarts-in-node-maintenance.mariadb-10.11",
     "faults/a-fenced-host-without-pacemaker-stops-its-server.mariadb-10.11",
     "faults/a-planned-move.mysql-8.0",
-    "faults/kill-the-writers-server.mysql-8.0",
 )
 # On Debian 13, with its own server.
 WRITERS_FAULTS = tuple(f"faults/{name}.mariadb-11.8" for name in (
@@ -131,9 +135,13 @@ def built_ahead(step):
 LISTS = {
     "usual": (*WITHOUT_SERVERS, dataclasses.replace(COMPONENT, name="guards", tests=GUARDS), SHORT_CLUSTER),
     # The unit tests are compiled once, by clang, which is quicker with sanitizers than g++ is without.
-    "ci": (SANITIZED_UNIT, in_full(LINT), SELFTEST, dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS),
-           in_full(dataclasses.replace(NEW_FILES, in_background=True)), COMPONENT,
-           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(*ONLY_IN_CI, *SHORT_CLUSTER.tests)))),
+    # The simulation and clang-tidy use the processor time that the component tests leave.
+    "ci": (SANITIZED_UNIT, in_full(LINT),
+           dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS, options=("--label-exclude", "long"),
+                               in_background=True),
+           in_full(dataclasses.replace(NEW_FILES, environment={"MMM_LINT_SINCE": RELEASE}, in_background=True)),
+           SELFTEST, COMPONENT,
+           in_full(dataclasses.replace(SHORT_CLUSTER, tests=(*ONLY_IN_CI, *PARTS, *BASIC_FAILOVERS)))),
     # The release test. Steps that are not split go to the shards in turn.
     # The component tests run with sanitizers only; CI runs them without.
     "all": (UNIT_OF_ONE_BUILD, LINT, SELFTEST, SIMULATION, RECORDED_FAULTS, CLUSTER, NEW_FILES, BREAKS, BUILDS,

@@ -169,7 +169,7 @@ def test_ci_is_red_without_mysql(tmp_path, record, monkeypatch):
     monkeypatch.chdir(TESTS.parent)
     without = {"PATH": str(tmp_path), "MMM_LAB_SERVERS": str(tmp_path)}
     step = dataclasses.replace(step_of_ci("parts-and-failovers"), environment=without)
-    assert run(step, record, Scope(only="faults/a-planned-move.mysql-8.0", lanes=1, builds=False))[0] == RED
+    assert run(step, record, Scope(only="faults/kill-the-writers-server.mysql-8.0", lanes=1, builds=False))[0] == RED
     (result,) = record.journal(step).read()
     assert result.outcome == FAILED and "could not run" in result.text
 
