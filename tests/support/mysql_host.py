@@ -55,6 +55,8 @@ case "$*" in
 *--name=mmm-unproven-mysql*--query*) cat /run/unproven 2>/dev/null ;;
 *--name=mmm-opened-mysql*--query*) grep -qx mmm-follower "/proc/$PPID/comm" && cat /run/opening 2>/dev/null ;;
 *--name=master-mysql*--delete*) while test -e /run/slow-score; do sleep 0.05; done ;;
+*--name=master-mysql\\ --update-both=1000\\ --delay=0ms*) test -e /run/slow-claim || exit 0
+    while test -e /run/slow-claim; do sleep 0.05; done; echo "${0##*/} $*" >>/run/cluster-calls ;;
 *=HARD_OFFLINE*) ! rm /run/slow-once 2>/dev/null || exec sleep 60 ;;
 esac
 exit 0

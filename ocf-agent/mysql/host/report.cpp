@@ -158,13 +158,20 @@ bool publish_in_time(const ocf::Call& call, const Settings& settings)
     return true;
 }
 
-/// Without dampening.
+bool has_withdrawn_score(const AgentState& state)
+{
+    const auto score = state.wanted.find(std::string(score_key));
+    return score != state.wanted.end() && parse_number<int>(score->second) == model::score::never;
+}
+
+/// Without dampening. A withdrawn score stays so, because only a look at the server may replace it.
 Result<> write_score_at_once(const ocf::Call& call, int score)
 {
     const auto& environment = call.environment;
     const std::string key(score_key);
     // Noted first: whoever publishes meanwhile writes the same, and after an interruption again.
     update_agent_state(environment.resource, [&](AgentState& state) {
+        score = has_withdrawn_score(state) ? model::score::never : score;
         state.wanted[key] = std::to_string(score);
         state.published.erase(key);
     });
@@ -328,13 +335,16 @@ Result<> withdraw_score(const ocf::Call& call)
 
 Result<> claim_writers_score(const ocf::Call& call)
 {
-    const auto& wanted = read_agent_state(call.environment.resource).wanted;
-    const auto score = wanted.find(std::string(score_key));
-    const bool has_withdrawn =
-        score != wanted.end() && parse_number<int>(score->second) == model::score::never;
-    return has_withdrawn ? Result<>() : insist(call.deadline, [&] {
-        return write_score_at_once(call, model::score::writer);
-    });
+    const auto is_withdrawn = [&] {
+        return has_withdrawn_score(read_agent_state(call.environment.resource));
+    };
+    if (is_withdrawn()) {
+        return {};
+    }
+    const auto claimed =
+        insist(call.deadline, [&] { return write_score_at_once(call, model::score::writer); });
+    // If the server has died meanwhile, the withdrawal may have reached the cluster first.
+    return is_withdrawn() ? withdraw_score(call) : claimed;
 }
 
 } // namespace mmm::mysql

@@ -66,6 +66,22 @@ class AServerThatDies(MondTest):
         scores = re.findall(r"--name=master-mysql --update-both=(\S+)", " ".join(self.host.cluster_calls()))
         self.assertEqual(scores[-1], "-1000000", scores)
 
+    def test_gets_no_score_from_a_slow_promotion(self):
+        self.host.parameters.update(masters="m1 m2")
+        self.started()
+        with open(self.host.root("/run/mysqld/mysqld.pid"), encoding="ascii") as file:
+            server = file.read().strip()
+        self.host.run("touch", "/run/slow-claim")
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            lists = {"active": "m1", "unpromoted": "m1", "promote": "m1", "start": "m2"}
+            pool.submit(self.host.call, "promote", lists=lists)
+            wait_until(lambda: self.host.has_called("--update-both=1000 --delay=0ms"), "the score is on its way")
+            self.host.run("sh", "-c", f"kill -KILL {server}")
+            wait_until(lambda: self.host.has_called("--update-both=-1000000"), "the score is taken away")
+            self.host.run("rm", "/run/slow-claim")
+        scores = re.findall(r"--name=master-mysql --update-both=(\S+)", " ".join(self.host.cluster_calls()))
+        self.assertEqual(scores[-1], "-1000000", scores)
+
     def test_is_reported_again_when_it_was_started_anew(self):
         daemon = self.started()
         self.host.signal(signal.SIGKILL)
