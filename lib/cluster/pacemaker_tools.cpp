@@ -90,13 +90,18 @@ PacemakerTools::read_cluster_option(std::string_view name, Deadline deadline) co
 
 Result<bool> PacemakerTools::has_quorum(Deadline deadline) const
 {
-    const auto answer = run(
-        Call{.tool = "crm_node", .options = {"--quorum"}, .purpose = "ask for quorum"}, deadline);
-    RETURN_IF_ERROR(answer);
-    if (const auto has = parse_boolean(trim(*answer))) {
+    constexpr int no_quorum = 106;
+    const Call call{.tool = "crm_node", .options = {"--quorum"}, .purpose = "ask for quorum"};
+    const auto output = execute(call, deadline);
+    RETURN_IF_ERROR(output);
+    if (output->exit_status != 0 && output->exit_status != no_quorum) {
+        return tool_error(call.purpose, call.tool, *output);
+    }
+    const auto answer = trim(output->standard_output);
+    if (const auto has = parse_boolean(answer)) {
         return *has;
     }
-    return Error{Errc::tool_failed, cat("crm_node --quorum has answered \"", trim(*answer), "\"")};
+    return Error{Errc::tool_failed, cat("crm_node --quorum has answered \"", answer, "\"")};
 }
 
 Result<bool> PacemakerTools::has_ticket(std::string_view ticket, Deadline deadline) const

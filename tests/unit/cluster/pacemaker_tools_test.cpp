@@ -320,6 +320,10 @@ TEST_F(PacemakerToolsTest, TellsOfQuorumOnlyWhatTheToolSays)
     EXPECT_FALSE(tools().has_quorum(soon()).value_or(true));
     remember("state", "\n");
     EXPECT_FALSE(tools().has_quorum(soon()).has_value());
+    install("crm_node", "echo 0; exit 106");
+    EXPECT_FALSE(tools().has_quorum(soon()).value_or(true));
+    install("crm_node", "echo 0; exit 102");
+    EXPECT_FALSE(tools().has_quorum(soon()).has_value());
 }
 
 TEST_F(PacemakerToolsTest, WritesThePromotionScoreUnderItsTransientAttribute)
