@@ -19,6 +19,7 @@
 #include "lib/db/scheduled_events.h"
 #include "lib/db/sessions.h"
 #include "lib/db/unlogged_queries.h"
+#include "lib/model/server/server_text.h"
 #include "lib/model/server/variable_table.h"
 
 #include <algorithm>
@@ -154,6 +155,24 @@ private:
 
 /// How many commits wait comes before what is executed: one that is acknowledged in between would
 /// otherwise be neither, and who has it would seem to have what nobody wrote.
+/// With parallel workers, the status only says that one of them has failed. That text stays if the
+/// account may not read theirs.
+void use_error_of_worker(Connection& connection, model::ReplicationLink& link)
+{
+    if (!link.applier_error.starts_with("Coordinator stopped")) {
+        return;
+    }
+    const auto rows = connection.query(
+        cat("SELECT LAST_ERROR_MESSAGE AS message"
+            " FROM performance_schema.replication_applier_status_by_worker"
+            " WHERE CHANNEL_NAME = '' AND LAST_ERROR_NUMBER = ",
+            link.applier_errno));
+    if (rows && rows->size() > 0) {
+        link.applier_error =
+            model::error_without_values(link.applier_errno, rows->text(0, "message"));
+    }
+}
+
 Result<model::ServerFacts> MysqlServer::read_facts()
 {
     auto semi_sync = read_semi_sync_variables(connection());
@@ -194,6 +213,9 @@ Result<model::ServerFacts> MysqlServer::read_facts()
         {std::move(*variables), std::move(*status), std::move(*binlog), std::move(*semi_sync)});
     if (facts) {
         parse_mysql_semi_sync_status(*waiting, facts->semi_sync);
+    }
+    if (facts && facts->link) {
+        use_error_of_worker(connection(), *facts->link);
     }
     return facts;
 }
