@@ -78,7 +78,7 @@ public:
             const auto next_look = Deadline::after(commit_look_interval);
             // By counters that are younger than the finding: the commit may have gone through.
             is_cut_off_ = is_cut_off_ && commits_.is_at_risk();
-            is_cut_off_ || replicas_.is_silent() ? hold() : release();
+            is_cut_off_ || replicas_.is_silent() || awaits_demotion() ? hold() : release();
             replicas_.reconsider(is_mariadb_);
             compare_with_replicas();
             is_cut_off_ = commits_.is_at_risk() && !can_record();
@@ -100,6 +100,14 @@ private:
     [[nodiscard]] bool is_writer() const
     {
         return mysql::read_agent_state(settings_.resource).role.has_lease(call_.environment.node);
+    }
+
+    /// A demotion kills a server whose commits wait. A commit that a client cancels just before
+    /// that would be confirmed, and never recorded.
+    [[nodiscard]] bool awaits_demotion() const
+    {
+        return commits_.is_at_risk() &&
+               mysql::read_agent_state(settings_.resource).clients.may_move;
     }
 
     /// False if there is nothing to guard. Without an answer the last finding stays.

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Cables are cut, frames are lost and late."""
 import contextlib
+import time
 
 from support.lab_cluster import WRITER_IP, LabError
 
@@ -107,14 +108,17 @@ def cut_replication_to_the_other_master(scene):
     scene.heal_replication(scene.other)
 
 
-@scenario(moves=1, servers=BOTH, longest=23, known_fault=known_faults.UNHEARD_WRITER)
+@scenario(moves=1, servers=BOTH, longest=35, restarts=1, timeouts=True)
 def cut_replication_to_all(scene):
-    """No replica hears of the writer, and the cluster is well: writes wait, none is acknowledged and lost."""
+    """No replica hears of the writer, and the cluster is well. The writer acknowledges nothing alone, and the other
+    master takes over."""
+    next_writer = scene.sql(scene.other, "SELECT @@server_id")
     scene.cut_replication(scene.writer_, scene.other, "slave1")
-    since = scene.run.acknowledged()[-1]
-    scene.stays(8, "nothing is acknowledged by the writer alone", lambda: scene.run.acknowledged()[-1] < since + 3)
-    scene.heal_replication(scene.writer_)
+    since = time.monotonic() + 3
+    scene.wait(f"writer={scene.other}")
     scene.writes_go_on()
+    assert {server for server, at in scene.run.acknowledged_by() if at > since} == {next_writer}
+    scene.heal_replication(scene.writer_)
     for node in (scene.writer_, scene.other):
         scene.wait_back(node)
 

@@ -29,6 +29,22 @@ agreed_unreached(std::string_view host, const ByHost& missed, const ByHost& stat
     return witnesses;
 }
 
+std::string reached_master(
+    const std::vector<std::string>& masters,
+    const std::vector<std::string>& witnesses,
+    const ByHost& missed)
+{
+    const auto found = std::ranges::find_if(masters, [&](const std::string& master) {
+        return std::ranges::contains(witnesses, master) &&
+               std::ranges::none_of(witnesses, [&](const std::string& witness) {
+                   const auto names = missed.find(witness);
+                   return names != missed.end() &&
+                          std::ranges::contains(split(names->second), master);
+               });
+    });
+    return found == masters.end() ? std::string() : *found;
+}
+
 WritersReach judge_unreached_writer(const UnreachedWriter& seen)
 {
     std::string obstacle;

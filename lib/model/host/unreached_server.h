@@ -22,10 +22,17 @@ using ByHost = std::map<std::string, std::string, std::less<>>;
 std::vector<std::string>
 agreed_unreached(std::string_view host, const ByHost& missed, const ByHost& states);
 
+/// Returns a master among the `witnesses` whose server all the others reach; empty if there is
+/// none.
+std::string reached_master(
+    const std::vector<std::string>& masters,
+    const std::vector<std::string>& witnesses,
+    const ByHost& missed);
+
 /// What a writer knows when no other host reaches its server.
 struct UnreachedWriter {
     std::vector<std::string> witnesses; ///< agreed_unreached()
-    /// Another master that serves, and whose server answers the writer; empty if there is none.
+    /// Another master that serves, and whose server can be reached; empty if there is none.
     std::string candidate = {};
     bool candidate_receives = false;  ///< by a connection from before, and keeps up
     bool replicas_have_all = false;   ///< each commit of this term has waited for one of our hosts

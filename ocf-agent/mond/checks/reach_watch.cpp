@@ -7,7 +7,6 @@
 #include "lib/base/text.h"
 #include "lib/node/observe.h"
 #include "lib/node/term_store.h"
-#include "ocf-agent/mysql/host/reach.h"
 
 #include <ifaddrs.h>
 #include <netdb.h>
@@ -77,6 +76,18 @@ std::uint64_t newest_of(const std::vector<model::ClientSession>& sessions)
     return newest == sessions.end() ? 0 : newest->id;
 }
 
+bool waits_for_replica(const std::optional<model::CommitWait>& wait)
+{
+    return wait && (wait->cause == model::CommitWait::Cause::no_replica ||
+                    wait->cause == model::CommitWait::Cause::silent_replica);
+}
+
+bool have_replicas_all(const model::WriterRecord& term)
+{
+    return term.durability == model::Durability::lossless && !term.is_alone() &&
+           term.strangers.empty();
+}
+
 } // namespace
 
 model::Checked ReachWatch::run(const ocf::Call& call)
@@ -90,13 +101,15 @@ model::Checked ReachWatch::run(const ocf::Call& call)
 std::optional<model::WritersReach> ReachWatch::look(const ocf::Call& call)
 {
     const auto& node = call.environment.node;
-    model::UnreachedWriter seen;
-    if (mysql::read_agent_state(settings_.resource).role.writer == node) {
-        seen.witnesses = mysql::read_unreached(call).of(node);
-    }
+    const bool is_writer = mysql::read_agent_state(settings_.resource).role.writer == node;
+    const auto unreached = is_writer ? mysql::read_unreached(call) : mysql::Unreached();
+    model::UnreachedWriter seen{.witnesses = unreached.of(node)};
     if (seen.witnesses.empty()) {
         complaint_.reset();
         return std::nullopt;
+    }
+    if (auto verdict = judge_waiting_commits(call, unreached)) {
+        return verdict;
     }
     const auto server =
         mysql::connect_local(settings_, call.deadline.within(settings_.check_timeout));
@@ -128,6 +141,33 @@ std::optional<model::WritersReach> ReachWatch::look(const ocf::Call& call)
     return is_suspicious() ? std::optional(model::judge_unreached_writer(seen)) : std::nullopt;
 }
 
+/// Clients that get in are no comfort if their commits wait for the replicas that cannot. This
+/// needs no login, because those clients soon take all connections.
+std::optional<model::WritersReach>
+ReachWatch::judge_waiting_commits(const ocf::Call& call, const mysql::Unreached& unreached)
+{
+    const auto& node = call.environment.node;
+    if (!waits_for_replica(view_.commit_wait) &&
+        !waits_for_replica(mysql::read_agent_state(settings_.resource).commits.wait)) {
+        return std::nullopt;
+    }
+    complaint_ = complaint_.value_or(Complaint{uptime_ms()});
+    if (uptime_ms() - complaint_->since_ms < complaint_counts_after.count()) {
+        return std::nullopt;
+    }
+    const auto term = mysql::TermStore(settings_).read_record(node, call.deadline).value_or({});
+    const auto witnesses = unreached.of(node);
+    auto verdict = model::judge_unreached_writer(
+        {.witnesses = witnesses,
+         .candidate = model::reached_master(settings_.masters, witnesses, unreached.missed),
+         .replicas_have_all = term && term->broken_log.empty() && have_replicas_all(*term)});
+    if (!verdict.may_move) {
+        return std::nullopt;
+    }
+    complaint_->refuted_until = Deadline::after({});
+    return verdict;
+}
+
 void ReachWatch::add_candidate(
     const ocf::Call& call,
     const model::WritersPosition& position,
@@ -138,8 +178,7 @@ void ReachWatch::add_candidate(
     if (!term || !term->broken_log.empty()) {
         return;
     }
-    seen.replicas_have_all = term->durability == model::Durability::lossless && !term->is_alone() &&
-                             term->strangers.empty();
+    seen.replicas_have_all = have_replicas_all(*term);
     auto masters = settings_.masters;
     std::erase_if(
         masters, [&](const std::string& name) { return !contains(seen.witnesses, name); });

@@ -9,6 +9,7 @@
 #include "lib/model/host/unreached_server.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/runtime/agent.h"
 
 #include <optional>
@@ -23,7 +24,8 @@ public:
     {
     }
 
-    /// Has a doubt if all other hosts miss this writer, and no client gets in either.
+    /// Has a doubt if all other hosts miss this writer, and either no client gets in or the
+    /// commits wait.
     model::Checked run(const ocf::Call& call);
 
 private:
@@ -37,6 +39,10 @@ private:
     };
 
     std::optional<model::WritersReach> look(const ocf::Call& call);
+
+    /// Empty unless the role is to move.
+    std::optional<model::WritersReach>
+    judge_waiting_commits(const ocf::Call& call, const mysql::Unreached& unreached);
 
     [[nodiscard]] bool is_suspicious() const
     {

@@ -40,6 +40,15 @@ TEST(AnUnreachedWriter, IsMovedOnlyOnTwoHostsWordAndWithoutLoss)
     EXPECT_EQ(by_one.doubt.trouble, Trouble::unreachable);
 }
 
+TEST(AnUnreachedWriter, HandsOverOnlyToAMasterThatTheOthersReach)
+{
+    const std::vector<std::string> masters{"M1", "M2"};
+    const std::vector<std::string> witnesses{"M2", "slave1"};
+    EXPECT_EQ(reached_master(masters, witnesses, {{"M2", "M1"}, {"slave1", "M1"}}), "M2");
+    EXPECT_EQ(reached_master(masters, witnesses, {{"M2", "M1"}, {"slave1", "M1 M2"}}), "");
+    EXPECT_EQ(reached_master(masters, {"slave1", "slave2"}, {}), "");
+}
+
 TEST(AnUnreachedWriter, KnowsWhetherClientsGetIn)
 {
     constexpr std::chrono::seconds since{5};
