@@ -114,7 +114,9 @@ std::vector<std::string> totem_options(const model::ClusterTiming& timing)
         "totem",
         cat("token=", timing.token.count()),
         "token_coefficient=0",
-        cat("consensus=", timing.consensus.count())};
+        cat("consensus=", timing.consensus.count()),
+        // By default the token spins for 30 rounds after each message, such as a lease's renewal.
+        "seqno_unchanged_const=3"};
 }
 
 void plan_timing(const model::MmmConfig& config, ThisHost& host, HostChange& change)
