@@ -26,7 +26,7 @@ decide where roles go, and reports no failure while the cluster or the node is i
 
 Where hosts are fenced by their leases, *mmm_mond* renews this host's lease. While the server starts or stops, a process named
 *mmm-start-lease* does that in its place. After a fencing, *mmm-rejoin* keeps the host out of Corosync while it
-reaches only some members.
+reaches only some members. A process named *mmm-shutdown* keeps the port of a parked server closed.
 
 Without *mmm_mond* the cluster still works, but only the next monitor operation finds a failure, nothing guards against killed
 commits, and the health checks fail.

@@ -233,6 +233,14 @@ std::string end_of_lease_rules(unsigned port, TableKind kind)
            table_removal(lease_table("arp", port, kind), kind);
 }
 
+std::string closed_port_rules(unsigned port)
+{
+    const auto table = cat(" inet mmm_parked_", port, " ");
+    return table_creation(table, TableKind::owned) +
+           cat("add chain", table, "in { type filter hook input priority -1; }\n") +
+           cat("add rule", table, "in tcp dport ", port, " reject with tcp reset\n");
+}
+
 std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime)
 {
     const auto table = cat(" inet mmm_away_", port, " ");

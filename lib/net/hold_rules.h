@@ -75,6 +75,9 @@ std::string lease_rules(
 
 std::string end_of_lease_rules(unsigned port, TableKind kind = TableKind::lasting);
 
+/// Refuses connections as if no server listened. The kernel removes the table when its maker ends.
+std::string closed_port_rules(unsigned port);
+
 /// Drops Corosync's packets for `lifetime`. Removes the table if that is zero.
 std::string stay_away_rules(unsigned port, std::chrono::milliseconds lifetime);
 

@@ -164,6 +164,11 @@ Result<> remove_stale_lease_rules(unsigned port)
     return net::run_filter_commands(net::end_of_lease_rules(port));
 }
 
+Result<> close_port(unsigned port)
+{
+    return net::run_filter_commands(net::closed_port_rules(port));
+}
+
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts)
 {
     std::vector<net::IpAddress> addresses;

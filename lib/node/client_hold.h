@@ -55,6 +55,10 @@ Result<> protect_lease(
 /// For a host that has no lease. Only for a background process.
 Result<> remove_stale_lease_rules(unsigned port);
 
+/// Refuses all connections to the port for as long as this background process lives, also after a
+/// firewall reload. It fails before Linux 5.12.
+Result<> close_port(unsigned port);
+
 Result<> keep_fenced_hosts_out(unsigned port, const model::FencedHosts& hosts);
 
 /// Lets the server answer without a lease. After a lease that has `run_out`, other hosts may have

@@ -19,20 +19,24 @@ FencedServerStopper::FencedServerStopper(const ocf::Call& call, const mysql::Set
 {
 }
 
-void FencedServerStopper::stop(pid_t server)
+void FencedServerStopper::stop(pid_t server, bool awaits_parking)
 {
     if (std::exchange(server_, server) != server) {
         since_ms_ = uptime_ms();
         has_sent_sigterm_ = false;
     }
     const bool has_started = has_sent_sigterm_ || !mysql::is_out_of_reach(settings_, server);
-    since_ms_ = has_started ? since_ms_ : uptime_ms();
+    const bool may_be_writable =
+        mysql::read_agent_state(settings_.resource).role.has_lease(call_.environment.node);
+    if (!has_started || (awaits_parking && !may_be_writable)) {
+        since_ms_ = uptime_ms();
+    }
     const auto step = model::next_step_for(
         {.since_end = std::chrono::milliseconds(uptime_ms() - since_ms_),
-         .may_be_writable =
-             mysql::read_agent_state(settings_.resource).role.has_lease(call_.environment.node),
+         .may_be_writable = may_be_writable,
          .has_started = has_started,
-         .has_tcp_sockets = mysql::has_network_connection(server)});
+         .has_tcp_sockets = mysql::has_network_connection(server),
+         .awaits_parking = awaits_parking});
     if (step == model::FencedServerStep::kill) {
         log::error(
             "the server of this fenced host did not stop serving clients in time: killing it");

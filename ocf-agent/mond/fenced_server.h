@@ -18,7 +18,7 @@ public:
     FencedServerStopper(const ocf::Call& call, const mysql::Settings& settings);
 
     /// Takes the next step. Call this repeatedly until the server has ended.
-    void stop(pid_t server);
+    void stop(pid_t server, bool awaits_parking);
 
 private:
     const ocf::Call& call_;

@@ -37,9 +37,6 @@ constexpr std::chrono::milliseconds pause_while_corosync_is_busy{20};
 constexpr std::chrono::milliseconds longest_renewal = 5 * model::renewal_interval;
 /// `mmm_config apply` changes Corosync's times while it runs.
 constexpr std::chrono::seconds timing_interval{10};
-/// Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the server is
-/// gone. Pacemaker may need 20 s (dc-deadtime) to elect the coordinator that orders the stop.
-constexpr std::chrono::seconds time_for_a_stop{30};
 /// A firewall reload can bring back a saved lease, which must not get to run out.
 constexpr std::chrono::seconds stale_lease_interval{1};
 
@@ -119,7 +116,13 @@ private:
         const auto until = *renewed ? next : Deadline::after(pause_while_corosync_is_busy);
         while (!until.passed()) {
             group_->wait(until);
+            has_heard_renewal_ = false;
             RETURN_IF_ERROR(listen());
+            // After any message Corosync spins its token for dozens of rounds, so the hosts renew
+            // together.
+            if (has_heard_renewal_ && next.remaining() < model::renewal_interval / 2) {
+                break;
+            }
         }
         return {};
     }
@@ -205,6 +208,7 @@ private:
     void hear(const LeaseMessage& message, std::uint32_t sender)
     {
         auto& maintenance = lease_.maintenance;
+        has_heard_renewal_ |= message.kind == LeaseMessage::Kind::renewal;
         if (message.kind == LeaseMessage::Kind::renewal && message.time_ms.value_or(0) == 0) {
             maintenance.is_withdrawing |= maintenance.is_on;
         }
@@ -239,13 +243,32 @@ private:
         report(enforced);
         const auto server = lease_.ended.empty() ? std::nullopt : mysql::find_server(settings_);
         if (server) {
-            stopper_.stop(*server);
+            stop_serving(*server);
         }
+        // Pacemaker's stop gives an ended lease up. Without Pacemaker the daemon does, when the
+        // server is gone.
         if (lease_.ended.empty() || server) {
-            unstopped_at_ = Deadline::after(time_for_a_stop);
+            unstopped_at_ = Deadline::after(model::time_for_an_action);
         } else if (unstopped_at_.passed()) {
             give_up(true);
         }
+    }
+
+    void stop_serving(pid_t server)
+    {
+        const auto now_ms = uptime_ms();
+        ended_ms_ = ended_ms_.value_or(now_ms);
+        const model::EndedLease ended{
+            .since_end = std::chrono::milliseconds(now_ms - *ended_ms_),
+            .is_revoked = is_revoked_,
+            .has_cluster_daemons = group_ && policy_.has_pacemaker,
+            .has_flush_proof_rules = is_protected_};
+        if (lease_.awaits_parking && !model::may_await_parking(ended)) {
+            // Noted before the shutdown begins, so that no stop parks a server that is ending.
+            lease_.awaits_parking = false;
+            log::failure(mysql::note_host_lease(settings_.resource, lease_));
+        }
+        stopper_.stop(server, lease_.awaits_parking);
     }
 
     /// Only while needed: a site that saves its ruleset with this table could not load it again.
@@ -276,8 +299,8 @@ private:
         if (!lease_.ended.empty() && !std::exchange(has_told_end_, true)) {
             log::error(
                 cat(lease_.ended,
-                    ": the host may have been fenced, so it stops its server, and stays out of the "
-                    "cluster until that is done"));
+                    ": the host may have been fenced, so it takes its server out of service, and "
+                    "stays out of the cluster until that is done"));
             // After a revocation the others must first notice that this host has left, and fence
             // it.
             guard_rejoin(
@@ -304,6 +327,7 @@ private:
             lease_ = {
                 .ring = lease_.ring, .maintenance = {.is_withdrawing = lease_.maintenance.is_on}};
             is_revoked_ = had_run_out_ = has_told_end_ = false;
+            ended_ms_.reset();
             log::failure(mysql::note_host_lease(settings_.resource, lease_));
         }
     }
@@ -319,11 +343,13 @@ private:
     std::optional<cluster::ProcessGroup> group_;
     std::vector<std::uint32_t> peers_; ///< the other members at the last renewal
     bool is_quorate_ = false;
+    bool has_heard_renewal_ = false;
     std::chrono::milliseconds length_{lease_.length_ms};
     Deadline timing_at_ = Deadline::after({});
     Deadline enforce_at_ = Deadline::after({});
     Deadline clean_up_at_ = Deadline::after(stale_lease_interval);
-    Deadline unstopped_at_ = Deadline::after(time_for_a_stop);
+    Deadline unstopped_at_ = Deadline::after(model::time_for_an_action);
+    std::optional<std::int64_t> ended_ms_;
     bool is_revoked_ = false;
     bool is_protected_ = false;
     std::optional<std::string> trouble_;

@@ -159,7 +159,7 @@ Outcome close_or_end(const ocf::Call& call, const Settings& settings)
     if (!read_agent_state(settings.resource).role.is_closing &&
         !lease_end(settings.resource).empty() &&
         !read_host_lease(settings.resource).ended.empty()) {
-        log::info("mmm_mond has made the server read-only, and is shutting it down");
+        log::info("mmm_mond has made the server read-only already");
         return Outcome::success();
     }
     if (is_known_to_hang(call.environment.resource, settings, *pid)) {

@@ -46,7 +46,7 @@ Outcome with_wrong_values(const ocf::Call& call, Outcome outcome)
         cat(errors.front().message, " (the default is in force)")};
 }
 
-/// A host that may have been fenced starts anew, as it would after a power cut.
+/// A host that may have been fenced goes through a stop and a start, which tell the other hosts.
 std::optional<Outcome> look_at_lease(const ocf::Call& call)
 {
     const auto& resource = call.environment.resource;
@@ -64,7 +64,7 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
     }
     return Outcome::failure(
         call.environment.expects_promoted() ? ExitCode::failed_promoted : ExitCode::generic,
-        cat("the server has to start anew, because ", lease.ended));
+        cat("the host has to rejoin the cluster, because ", lease.ended));
 }
 
 /// No stop follows a probe that finds no server, so the probe removes rules that nobody renews.

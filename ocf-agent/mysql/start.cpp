@@ -20,6 +20,7 @@
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/recovery/launch.h"
+#include "ocf-agent/mysql/recovery/parking.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/recovery/slow_stop.h"
@@ -243,6 +244,9 @@ ocf::Outcome start(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
     WriterNeed need(call, settings);
+    if (auto unparked = unpark_server(call, settings); !unparked) {
+        return start_failed(std::move(unparked).error());
+    }
     if (auto gone = outlast_shutdown(call, need); !gone) {
         return start_failed(std::move(gone).error());
     }

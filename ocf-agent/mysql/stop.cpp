@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
+#include "ocf-agent/mysql/recovery/parking.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/recovery/slow_stop.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -254,7 +255,8 @@ ocf::Outcome stop(const ocf::Call& call)
             note_departure(call, *had);
         }
     };
-    if (auto ended = end_all(call, settings, pid, when_slow); !ended) {
+    const bool is_parked = pid && park_server(call, settings, *pid);
+    if (auto ended = is_parked ? Result<>() : end_all(call, settings, pid, when_slow); !ended) {
         return ocf::Outcome::failure(std::move(ended).error().during("could not stop the server"));
     }
     log::failure(end_mond(settings.resource, call.deadline)); // it has only renewed the lease

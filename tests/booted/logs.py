@@ -24,7 +24,7 @@ TRUE_AFTER = {
     "lost": (*POWER, *WITHOUT_REPLICA),
     "cut": (r"corosync has not answered|has (had )?no quorum", r"could not make the server read-only, killing it instead",
             r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
-    "fenced": (r"the host may have been fenced", r"the server has to start anew", r"making the writer read-only",
+    "fenced": (r"the host may have been fenced", r"the host has to rejoin the cluster", r"making the writer read-only",
                r"the lease has run out"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
     "accepted": (r"may lack transactions that it acknowledged", r"does not answer and may hold",

@@ -87,7 +87,7 @@ BREAKS = (
           (never(PROMOTION + "decide.cpp", "!rules.possible_writer.empty()"),)),
     Break("fenced-server-stops", "A host whose lease has ended for good stops its server.",
           "model_writer_test.",
-          (("lib/model/writer/host_lease.cpp", "if (!server.has_started)", "if (true)"),)),
+          (("lib/model/writer/host_lease.cpp", "if (!server.has_started || server.awaits_parking)", "if (true)"),)),
     Break("old-records", "Records that a pushed configuration has brought back prove nothing.",
           "model_promotion_test.",
           ((PROMOTION + "last_term.cpp", "rules.records == Records::outdated ||", ""),)),

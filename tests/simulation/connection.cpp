@@ -72,7 +72,9 @@ Connection::open(const Endpoint& endpoint, const Account& /*account*/, Deadline 
     if (&here == host && now.scheduler.current()->name == "start") {
         wait_for_start(host->database, deadline);
     }
-    if (!host->database.listens()) {
+    const bool is_parked =
+        endpoint.socket.empty() && now.scheduler.find(host->port_closer) != nullptr;
+    if (!host->database.listens() || is_parked) {
         return Error{
             Errc::unreachable, cat("could not connect to ", endpoint.to_text(), ": refused")};
     }

@@ -72,6 +72,7 @@ struct Host {
     std::optional<Time> answers_until;  ///< by its lease
     std::vector<std::string> keeps_out; ///< the addresses of fenced hosts
     int start_lease = 0;                ///< the process that renews the lease before mmm_mond runs
+    int port_closer = 0;                ///< the process that keeps the server parked
     bool is_fenced = false;             ///< by its lease, in this boot
     Time ended_connections_at = 0;      ///< those of all clients
     Time clock_ahead = 0;               ///< of the calendar; negative: behind

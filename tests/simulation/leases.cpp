@@ -255,6 +255,12 @@ Result<> remove_stale_lease_rules(unsigned /*port*/)
     return {};
 }
 
+Result<> close_port(unsigned /*port*/)
+{
+    world().here().port_closer = world().scheduler.current()->number;
+    return {};
+}
+
 Result<> keep_fenced_hosts_out(unsigned /*port*/, const model::FencedHosts& hosts)
 {
     auto& addresses = world().here().keeps_out;

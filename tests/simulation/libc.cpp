@@ -78,9 +78,9 @@ int unlink(const char* path) noexcept
     if (!asks_here()) {
         return static_cast<int>(::syscall(SYS_unlink, path));
     }
-    world().here().files.erase(path);
+    const bool has_existed = world().here().files.erase(path) > 0;
     world().earlier_values.note(world().here().name, path, {});
-    return 0;
+    return has_existed ? 0 : -1;
 }
 
 /// What check_settings() looks at is in order; the configuration's file changes with it.

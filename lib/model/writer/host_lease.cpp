@@ -135,6 +135,7 @@ void HostLease::end(std::string_view why)
 {
     if (is_held() && ended.empty()) {
         ended = why;
+        awaits_parking = true;
     }
 }
 
@@ -159,12 +160,23 @@ FencedServerStep next_step_for(const FencedServer& server)
         return server.since_end < time_to_become_read_only ? FencedServerStep::wait
                                                            : FencedServerStep::kill;
     }
-    if (!server.has_started) {
+    if (!server.has_started || server.awaits_parking) {
         return FencedServerStep::wait;
     }
     return server.has_tcp_sockets && server.since_end >= time_to_disconnect
                ? FencedServerStep::kill
                : FencedServerStep::shut_down;
+}
+
+bool may_await_parking(const EndedLease& lease)
+{
+    return !lease.is_revoked && lease.has_cluster_daemons && lease.has_flush_proof_rules &&
+           lease.since_end < time_for_an_action;
+}
+
+bool stays_parked(bool has_pacemaker, std::chrono::milliseconds quorate_for)
+{
+    return has_pacemaker && quorate_for < time_for_an_action;
 }
 
 RejoinStep next_rejoin_step(const std::vector<PeerState>& peers)

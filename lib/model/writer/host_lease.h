@@ -20,6 +20,10 @@ namespace mmm::model {
 
 constexpr std::chrono::milliseconds renewal_interval{250};
 
+/// How long Pacemaker may need to order a stop or a start after a change of the members. It may
+/// wait 20 s (dc-deadtime) before it elects a coordinator.
+constexpr std::chrono::seconds time_for_an_action{30};
+
 /// No renewal passes while Corosync waits for another host, for `notice`. The lease outlasts that.
 constexpr std::chrono::milliseconds host_lease_for(std::chrono::milliseconds notice)
 {
@@ -72,6 +76,8 @@ struct HostLease {
     /// it was not fenced.
     bool is_suspended = false;
     MaintenanceState maintenance = {};
+    /// The lease has ended, and the daemon leaves the server running for Pacemaker's stop to park.
+    bool awaits_parking = false;
 
     [[nodiscard]] bool is_held() const { return until_ms != 0; }
 
@@ -111,6 +117,7 @@ struct FencedServer {
     /// A server that does not listen yet serves nobody, and may ignore SIGTERM.
     bool has_started = true;
     bool has_tcp_sockets = true;
+    bool awaits_parking = false;
 };
 
 enum class FencedServerStep { wait, shut_down, kill };
@@ -118,6 +125,23 @@ enum class FencedServerStep { wait, shut_down, kill };
 /// A fenced server must stop serving even without its firewall rules and without Pacemaker. It is
 /// never shut down while writable, because MySQL would then confirm the commits that wait.
 FencedServerStep next_step_for(const FencedServer& server);
+
+/// The situation of a host whose lease has ended, before Pacemaker has stopped its resources.
+struct EndedLease {
+    std::chrono::milliseconds since_end{};
+    /// The cluster has fenced a member, because of a failure or on an operator's order.
+    bool is_revoked = false;
+    bool has_cluster_daemons = true;
+    bool has_flush_proof_rules = true;
+};
+
+/// After a network fault the server may keep running, but only while no client can reach it and
+/// Pacemaker's stop can be expected.
+bool may_await_parking(const EndedLease& lease);
+
+/// A parked server is shut down if no start can be expected. `quorate_for` is how long the host has
+/// had quorum again.
+bool stays_parked(bool has_pacemaker, std::chrono::milliseconds quorate_for);
 
 /// What a host that may have been fenced finds when it probes a former member.
 enum class PeerState {

@@ -35,6 +35,7 @@ void fields_of_lease(auto& table, auto& lease)
     table.field_if_set("ended", lease.ended);
     table.field_if_set("enforced", lease.is_enforced);
     table.field_if_set("suspended", lease.is_suspended);
+    table.field_if_set("awaits_parking", lease.awaits_parking);
 }
 
 void fields_of_fenced(auto& table, auto& host)

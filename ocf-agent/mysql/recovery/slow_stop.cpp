@@ -44,28 +44,12 @@ kill_in_shutdown(const ocf::Call& call, const Settings& settings, pid_t pid, std
     return killed;
 }
 
-void watch_shutdown(ocf::Call call, const Settings& settings, pid_t pid, WorkWatch work)
+void watch_shutdown(
+    const ocf::Call& call, const Settings& settings, pid_t pid, const WorkWatch& work)
 {
-    const auto lock = ProcessLock::take(stop_lock(settings.resource), Deadline::after({}));
-    if (!lock) {
-        return;
+    if (const auto lock = ProcessLock::take(stop_lock(settings.resource), Deadline::after({}))) {
+        finish_shutdown(call, settings, pid, work);
     }
-    while (!has_ended_by(pid, Deadline::after(between_looks_at_shutdown))) {
-        if (work.idle() > standstill_limit) {
-            call.deadline = Deadline::after(call.environment.timeout);
-            log::failure(kill_in_shutdown(
-                call,
-                settings,
-                pid,
-                cat("it had done nothing for ", standstill_limit.count(), " s")));
-            break;
-        }
-    }
-    log::notice(cat("the server (pid ", pid, ") has ended"));
-    note_server_ended(settings.resource, settings);
-    end_work(settings.resource, model::HostProgress::Work::stopping);
-    call.deadline = Deadline::after(tool_budget);
-    publish(call, settings);
 }
 
 Result<>
@@ -84,6 +68,26 @@ go_on_stopping(const ocf::Call& call, const Settings& settings, pid_t pid, const
 }
 
 } // namespace
+
+void finish_shutdown(ocf::Call call, const Settings& settings, pid_t pid, WorkWatch work)
+{
+    while (!has_ended_by(pid, Deadline::after(between_looks_at_shutdown))) {
+        if (work.idle() > standstill_limit) {
+            call.deadline = Deadline::after(call.environment.timeout);
+            log::failure(kill_in_shutdown(
+                call,
+                settings,
+                pid,
+                cat("it had done nothing for ", standstill_limit.count(), " s")));
+            break;
+        }
+    }
+    log::notice(cat("the server (pid ", pid, ") has ended"));
+    note_server_ended(settings.resource, settings);
+    end_work(settings.resource, model::HostProgress::Work::stopping);
+    call.deadline = Deadline::after(tool_budget);
+    publish(call, settings);
+}
 
 Result<> shut_down(
     const ocf::Call& call,

@@ -9,6 +9,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/node/settings.h"
+#include "ocf-agent/mysql/server/work_watch.h"
 #include "ocf-agent/mysql/server/writer_need.h"
 #include "ocf-agent/runtime/agent.h"
 
@@ -27,6 +28,10 @@ Result<> shut_down(
     pid_t pid,
     Deadline kill_at,
     const std::function<void()>& when_slow);
+
+/// For a background process that holds stop_lock(). Waits for a shutdown that has begun, and kills
+/// a server that stands still.
+void finish_shutdown(ocf::Call call, const Settings& settings, pid_t pid, WorkWatch work);
 
 /// For a start. Errors: timeout if the last shutdown still goes on when the action must end.
 Result<> outlast_shutdown(const ocf::Call& call, WriterNeed& need);

@@ -47,6 +47,30 @@ TEST(AFencedServer, MayTakeLongToShutDownOnlyWithoutConnections)
         next_step_for({.since_end = 60s, .has_tcp_sockets = false}), FencedServerStep::shut_down);
 }
 
+TEST(AFencedServer, AwaitsParkingOnlyIfItIsReadOnly)
+{
+    EXPECT_EQ(next_step_for({.awaits_parking = true}), FencedServerStep::wait);
+    EXPECT_EQ(
+        next_step_for({.since_end = 3s, .may_be_writable = true, .awaits_parking = true}),
+        FencedServerStep::kill);
+}
+
+TEST(AFencedServer, AwaitsParkingOnlyAfterANetworkFault)
+{
+    EXPECT_TRUE(may_await_parking({.since_end = 29s}));
+    EXPECT_FALSE(may_await_parking({.since_end = 30s}));
+    EXPECT_FALSE(may_await_parking({.is_revoked = true}));
+    EXPECT_FALSE(may_await_parking({.has_cluster_daemons = false}));
+    EXPECT_FALSE(may_await_parking({.has_flush_proof_rules = false}));
+}
+
+TEST(AParkedServer, StaysWhileAStartCanBeExpected)
+{
+    EXPECT_TRUE(stays_parked(true, 29s));
+    EXPECT_FALSE(stays_parked(true, 30s));
+    EXPECT_FALSE(stays_parked(false, 0s));
+}
+
 TEST(AHostLease, OutlastsCorosyncsWaitForAnotherHost)
 {
     EXPECT_GT(host_lease_for(3500ms), 3500ms + renewal_interval);
