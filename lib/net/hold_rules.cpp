@@ -233,6 +233,11 @@ std::string end_of_lease_rules(unsigned port, TableKind kind)
            table_removal(lease_table("arp", port, kind), kind);
 }
 
+std::string list_lease_command(unsigned port)
+{
+    return cat("list set", lease_table("inet", port, TableKind::lasting), "leased\n");
+}
+
 std::string closed_port_rules(unsigned port)
 {
     const auto table = cat(" inet mmm_parked_", port, " ");

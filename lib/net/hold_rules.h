@@ -75,6 +75,9 @@ std::string lease_rules(
 
 std::string end_of_lease_rules(unsigned port, TableKind kind = TableKind::lasting);
 
+/// Fails if there are no rules of a lease.
+std::string list_lease_command(unsigned port);
+
 /// Refuses connections as if no server listened. The kernel removes the table when its maker ends.
 std::string closed_port_rules(unsigned port);
 

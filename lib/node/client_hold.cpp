@@ -159,6 +159,11 @@ protect_lease(const Settings& settings, const std::optional<model::HostLease>& l
         net::lease_rules(leased_server(settings), lease->left(uptime_ms()), isolation, owned));
 }
 
+bool has_lease_rules(unsigned port)
+{
+    return net::run_filter_commands(net::list_lease_command(port)).has_value();
+}
+
 Result<> remove_stale_lease_rules(unsigned port)
 {
     return net::run_filter_commands(net::end_of_lease_rules(port));

@@ -52,6 +52,9 @@ Result<> enforce_lease(const Settings& settings, const model::HostLease& lease);
 Result<> protect_lease(
     const Settings& settings, const std::optional<model::HostLease>& lease, bool is_first = false);
 
+/// False without nftables. Only for a background process.
+bool has_lease_rules(unsigned port);
+
 /// For a host that has no lease. Only for a background process.
 Result<> remove_stale_lease_rules(unsigned port);
 

@@ -37,8 +37,6 @@ constexpr std::chrono::milliseconds pause_while_corosync_is_busy{20};
 constexpr std::chrono::milliseconds longest_renewal = 5 * model::renewal_interval;
 /// `mmm_config apply` changes Corosync's times while it runs.
 constexpr std::chrono::seconds timing_interval{10};
-/// A firewall reload can bring back a saved lease, which must not get to run out.
-constexpr std::chrono::seconds stale_lease_interval{1};
 
 class LeaseRounds {
 public:
@@ -227,11 +225,6 @@ private:
         enforce_at_ = Deadline::after(model::renewal_interval);
         others_.keep_fenced_out();
         if (!lease_.is_held()) {
-            if (clean_up_at_.passed()) {
-                clean_up_at_ = Deadline::after(stale_lease_interval);
-                // Without nftables this fails, and there are no rules.
-                static_cast<void>(mysql::remove_stale_lease_rules(settings_.port));
-            }
             return;
         }
         lease_.looked_ms = others_.members().empty() ? lease_.looked_ms : uptime_ms();
@@ -347,7 +340,6 @@ private:
     std::chrono::milliseconds length_{lease_.length_ms};
     Deadline timing_at_ = Deadline::after({});
     Deadline enforce_at_ = Deadline::after({});
-    Deadline clean_up_at_ = Deadline::after(stale_lease_interval);
     Deadline unstopped_at_ = Deadline::after(model::time_for_an_action);
     std::optional<std::int64_t> ended_ms_;
     bool is_revoked_ = false;

@@ -7,7 +7,7 @@ import contextlib
 from faults import host
 from faults.leases import await_failover, await_leases, await_return, by_lease
 from faults.process import PACEMAKER
-from faults.scenario import BOTH, COROSYNC_CHOOSES, FIRST_READY, MARIADB, Either, scenario
+from faults.scenario import BOTH, BY_SWITCH, COROSYNC_CHOOSES, FIRST_READY, MARIADB, Either, scenario
 
 BLOCK_LIST = """
 print("add table inet site; add set inet site blocked { type ipv4_addr; flags interval; }")
@@ -20,6 +20,10 @@ nft -f /etc/nftables.conf || exit
 while nft list ruleset | grep -q expires; do sleep 0.5; done
 exec /usr/sbin/corosync "$@"
 """
+SAVED_LEASE = """table inet mmm_lease_3306 {
+    set leased { type nf_proto; flags timeout; elements = { ipv4 timeout 4s }; }
+    chain requests { type filter hook input priority 0; meta nfproto @leased accept; tcp dport 3306 drop; }
+}"""
 
 
 def has_lease(scene, node):
@@ -96,6 +100,14 @@ def a_host_boots_with_a_saved_firewall(scene):
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
     host.switch_on(scene, "slave1")
+
+
+@scenario(longest=3, lab=BY_SWITCH)
+def a_saved_lease_is_loaded_in_a_cluster_without_leases(scene):
+    """The ruleset was saved before a power switch replaced the lease. The cluster removes the old rules."""
+    scene.run_on("slave1", "nft", SAVED_LEASE)
+    scene.wait_for("the end of the reloaded lease", lambda: not has_lease(scene, "slave1"), 10)
+    scene.wait_back("slave1")
 
 
 @scenario(longest=3)
@@ -210,7 +222,7 @@ def mmm_mond_is_killed_in_maintenance(scene):
         for node in scene.nodes:
             scene.wait_for(f"the end of the lease of {node}", lambda node=node: not has_lease(scene, node))
         scene.shell("slave1", "nft -f /run/saved.nft")
-        scene.wait_for("the end of the reloaded lease", lambda: not has_lease(scene, "slave1"), 3)
+        scene.wait_for("the end of the reloaded lease", lambda: not has_lease(scene, "slave1"), 4)
         scene.writes_for(5)
     await_leases(scene)
 

@@ -250,11 +250,6 @@ Result<> protect_lease(
     return {};
 }
 
-Result<> remove_stale_lease_rules(unsigned /*port*/)
-{
-    return {};
-}
-
 Result<> close_port(unsigned /*port*/)
 {
     world().here().port_closer = world().scheduler.current()->number;

@@ -29,6 +29,7 @@
 #include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 
 #include <unistd.h>
@@ -111,6 +112,20 @@ Result<Checked> check_nftables(const mysql::Settings& settings, const ocf::Call&
             "install nftables"});
 }
 
+/// A firewall reload can bring back a saved lease. Nobody would renew it, so it would block the
+/// port.
+Result<Checked> remove_reloaded_lease(const mysql::Settings& settings, const ocf::Call& /*call*/)
+{
+    const auto is_held = [&] { return mysql::read_host_lease(settings.resource).is_held(); };
+    // Asked again afterwards, because a lease that begins is noted before it has rules.
+    if (!is_held() && mysql::has_lease_rules(settings.port) && !is_held()) {
+        log::notice(
+            "removing the nftables rules of an old host lease, which a reload has brought back");
+        RETURN_IF_ERROR(mysql::remove_stale_lease_rules(settings.port));
+    }
+    return Checked();
+}
+
 /// For upkeep, which has no result.
 auto without_doubts(std::function<void(const ocf::Call&)> work)
 {
@@ -189,6 +204,7 @@ void run_quick_checks(const ocf::Call& call, mysql::Settings settings)
         {{"writer", "this host's lag", any, each_round, 30s, 1s}, std::bind_front(&WriterProbe::run, &probe)},
         {{"damage", "the server's log", any, each_round, 5s}, std::bind_front(&DamageWatch::run, &damage)},
         {{"reach", "who reaches the writer", any, each_round, 30s, 1s}, std::bind_front(&ReachWatch::run, &reach)},
+        {{"firewall", "old firewall rules", any, each_round, 5s}, std::bind_front(remove_reloaded_lease, settings)},
         {{"upkeep", "the host's upkeep", any, each_round, 30s}, without_doubts(keep_up)},
         {{"stalls", "whether the host stalls", any, 30s, 1s, 5s, 30s}, check_stalls},
         {{"failures", "old failed actions", any, 8s, 11s}, without_doubts(std::bind_front(&StaleFailures::run, &failures))}});
