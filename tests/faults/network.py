@@ -123,6 +123,17 @@ def cut_replication_to_all(scene):
         scene.wait_back(node)
 
 
+@scenario(moves=1, longest=35, restarts=1, timeouts=True)
+def the_writers_firewall_drops_its_replicas(scene):
+    """Only incoming packets are dropped, so the replicas receive one commit that they cannot acknowledge."""
+    replicas = ", ".join(scene.address(node) for node in (scene.other, "slave1"))
+    reject_in_node(scene, scene.writer_, ("input", f"ip saddr {{ {replicas} }} tcp dport 3306 drop"), fault="firewall")
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+    accept_in_node(scene, scene.writer_)
+    scene.wait_back(scene.writer_)
+
+
 @scenario(moves=1, servers=BOTH, longest=24)
 def cut_replication_to_all_then_kill(scene):
     """The same, and the writer's host is lost while commits wait: what nobody was told of may go, nothing else."""

@@ -12,6 +12,7 @@
 #include "lib/node/log_files.h"
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
+#include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/link_tls.h"
 
@@ -120,6 +121,14 @@ Result<bool> gets_in(db::Server& server, Deadline deadline)
     }
 }
 
+/// A replica whose packets are dropped on their way here believes that it is connected.
+bool are_all_replicas_silent(const Settings& settings, db::Server& server)
+{
+    const auto ports = server.read_ports_of_log_readers().value_or({});
+    return !ports.empty() &&
+           count_dead_connections(settings.port, ports).value_or(0) == ports.size();
+}
+
 } // namespace
 
 Result<bool> renew_login(
@@ -199,7 +208,7 @@ acknowledge_for_replicas(const ocf::Call& call, const Settings& settings, db::Se
                model::why_no_source(*host.facts).empty() &&
                host.facts->held().covers(written->executed.of_writers());
     });
-    if (!is_received) {
+    if (!is_received || are_all_replicas_silent(settings, server)) {
         return Error{
             Errc::refused,
             "no connected replica is known to have all of the writer's transactions"};
