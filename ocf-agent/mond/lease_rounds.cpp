@@ -59,7 +59,9 @@ public:
     {
         const auto next = Deadline::after(model::renewal_interval);
         follow_policy();
-        if (connect() && !talk(next)) {
+        has_corosync_ = connect();
+        if (has_corosync_ && !talk(next)) {
+            has_corosync_ = false;
             follow_policy();
             lease_.lose_contact("Corosync has ended", !policy_.has_pacemaker, uptime_ms());
             group_.reset();
@@ -254,7 +256,7 @@ private:
         const model::EndedLease ended{
             .since_end = std::chrono::milliseconds(now_ms - *ended_ms_),
             .is_revoked = is_revoked_,
-            .has_cluster_daemons = group_ && policy_.has_pacemaker,
+            .has_cluster_daemons = has_corosync_ && policy_.has_pacemaker,
             .has_flush_proof_rules = is_protected_};
         if (lease_.awaits_parking && !model::may_await_parking(ended)) {
             // Noted before the shutdown begins, so that no stop parks a server that is ending.
@@ -335,6 +337,7 @@ private:
     std::optional<cluster::Membership> membership_;
     std::optional<cluster::ProcessGroup> group_;
     std::vector<std::uint32_t> peers_; ///< the other members at the last renewal
+    bool has_corosync_ = true;         ///< until the first attempt to connect
     bool is_quorate_ = false;
     bool has_heard_renewal_ = false;
     std::chrono::milliseconds length_{lease_.length_ms};

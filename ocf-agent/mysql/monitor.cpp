@@ -4,6 +4,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
+#include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/client_hold.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
@@ -61,6 +62,13 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
     }
     if (lease.ended.empty()) {
         return std::nullopt;
+    }
+    // Pacemaker is about to stop the resource anyway. It can hang for a minute if a monitor fails
+    // while it is being cancelled.
+    if (lease.awaits_parking &&
+        !cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(true)) {
+        return Outcome::of(
+            call.environment.expects_promoted() ? ExitCode::promoted : ExitCode::success);
     }
     return Outcome::failure(
         call.environment.expects_promoted() ? ExitCode::failed_promoted : ExitCode::generic,

@@ -52,6 +52,27 @@ def a_parked_server_serves_nobody(scene):
 
 
 @scenario(longest=3)
+def a_host_is_cut_off_again_during_its_start(scene):
+    """The slave's start waits for the writer's server when the second cut comes. Its server is parked again."""
+    def count(words):
+        return scene.new_log("slave1").count(words)
+    await_leases(scene)
+    before = server_pid(scene, "slave1")
+    scene.net("slave1", "cut")
+    await_parking(scene, "slave1")
+    scene.cut_replication(scene.writer_, "slave1")
+    with scene.at_once():
+        scene.net("slave1", "heal")
+        scene.wait_for("the start", lambda: count("the server runs already"), 60)
+        scene.net("slave1", "cut")
+        scene.wait_for("the second parking", lambda: count("is parked") > 1, 60)
+        scene.heal_replication(scene.writer_)
+        scene.net("slave1", "heal")
+    await_return(scene, "slave1")
+    assert server_pid(scene, "slave1") == before
+
+
+@scenario(longest=3)
 def a_paused_replica_keeps_its_server(scene):
     """The other master's host stands still until it is fenced."""
     await_leases(scene)
