@@ -2,7 +2,7 @@
 mmm_agent(mysql
     SOURCES
         cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp mond_process.cpp monitor.cpp monitor_helper.cpp monitor_look.cpp notify.cpp
-        promote.cpp start.cpp stop.cpp validate_all.cpp
+        parking.cpp promote.cpp start.cpp stop.cpp validate_all.cpp
         server/check_settings.cpp server/disk_room.cpp server/first_statements.cpp server/hung_server.cpp server/killed_process.cpp
         server/server_log.cpp server/server_process.cpp server/site_environment.cpp server/server_work.cpp server/link_tls.cpp server/waiting_commits.cpp
         memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
@@ -12,7 +12,7 @@ mmm_agent(mysql
         host/shown_certificate.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
         host/last_ddl.cpp host/started_tables.cpp
-        recovery/parking.cpp recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
+        recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
         steps/event_takeover.cpp
         following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp

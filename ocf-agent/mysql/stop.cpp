@@ -16,7 +16,7 @@
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
-#include "ocf-agent/mysql/recovery/parking.h"
+#include "ocf-agent/mysql/parking.h"
 #include "ocf-agent/mysql/recovery/slow_start.h"
 #include "ocf-agent/mysql/recovery/slow_stop.h"
 #include "ocf-agent/mysql/server/budgets.h"

@@ -11,7 +11,7 @@ endfunction()
 
 mmm_simulated(simulated_agent ocf-agent/mysql
     cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp monitor.cpp monitor_look.cpp notify.cpp
-    promote.cpp start.cpp stop.cpp validate_all.cpp
+    parking.cpp promote.cpp start.cpp stop.cpp validate_all.cpp
     server/check_settings.cpp
     server/link_tls.cpp server/waiting_commits.cpp
     memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
@@ -19,7 +19,7 @@ mmm_simulated(simulated_agent ocf-agent/mysql
     host/failed_server.cpp host/judge.cpp host/neighbours.cpp host/power_notes.cpp host/progress.cpp
     host/reach.cpp host/report.cpp host/report_check.cpp host/shown_certificate.cpp host/versions.cpp
     recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp
-    recovery/parking.cpp recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
+    recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
     steps/client_locks.cpp steps/closing.cpp steps/handover.cpp steps/plan_runner.cpp steps/event_takeover.cpp
     following/admission.cpp following/decisions.cpp following/early_turn.cpp following/follow.cpp following/next_writer.cpp
     following/other_site.cpp following/own_log.cpp following/reconcile.cpp following/salvage.cpp

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/recovery/parking.h"
+#include "ocf-agent/mysql/parking.h"
 
 #include "lib/base/background.h"
 #include "lib/base/cat.h"

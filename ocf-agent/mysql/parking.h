@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // After a network fault Pacemaker stops the resource, but the server is only parked: it keeps
 // running with its cache, read-only, without a source and with its port closed. For the cluster
-// that is a shutdown which has not ended yet (slow_stop.h), and the next start calls it off.
+// that is a shutdown which has not ended yet (recovery/slow_stop.h), and the next start calls it
+// off.
 #pragma once
 
 #include "lib/base/result.h"
