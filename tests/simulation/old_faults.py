@@ -32,7 +32,7 @@ OLD_FAULTS = (
     OldFault(
         "clients-are-not-held-back",
         "a writer that is cut off confirms the commits that its clients cancel",
-        ((GUARD, "is_cut_off_ || replicas_.is_silent() ? hold() : release();", "release();"),
+        ((GUARD, "is_cut_off_ || replicas_.is_silent() || awaits_demotion() ? hold() : release();", "release();"),
          (GUARD, "if (can_hold_ && mysql::hold_clients(", "if (false && mysql::hold_clients("))),
     OldFault(
         "failed-promotion-is-followed",
