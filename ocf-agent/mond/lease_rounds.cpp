@@ -306,9 +306,10 @@ private:
             return;
         }
         if (has_run_out) {
-            log::warning("the lease has run out, so clients wait until Corosync passes a renewal");
+            log::warning(
+                "the host lease has run out, so clients wait until Corosync passes a renewal");
         } else {
-            log::notice("the lease is renewed, and clients are served again");
+            log::notice("the host lease is renewed, and clients are served again");
             mysql::wake_held_clients(settings_.port);
         }
     }

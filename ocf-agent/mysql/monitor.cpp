@@ -53,7 +53,7 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
     const auto& resource = call.environment.resource;
     auto lease = read_host_lease(resource);
     if (lease.is_neglected(uptime_ms()) && !call.environment.is_delegated) {
-        log::warning("mmm_mond has not renewed the lease, so clients wait: starting it again");
+        log::warning("mmm_mond has not renewed the host lease, so clients wait: starting it again");
         log::failure(end_mond(resource, call.deadline));
         // Only once: if Corosync is what hangs, the new daemon must get to close the writer.
         lease = read_host_lease(resource);
