@@ -8,8 +8,9 @@ import subprocess
 from faults.host import switch_on
 from faults.scenario import BOTH, scenario
 from mmmlab.dialect import servers_directory
-from support.stage import RELEASE, REPOSITORY, STAGE
+from support.stage import REPOSITORY, STAGE
 
+RELEASE = "beeb671"
 AGENT = "usr/lib/ocf/resource.d/mmm/mysql"
 PROGRAMS = ("usr/sbin", "usr/lib/mmm-ha", "usr/lib/ocf/resource.d/mmm")
 

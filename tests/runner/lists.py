@@ -6,7 +6,6 @@ import os
 
 from faults.ledger import PATH as LEDGER
 from runner.steps import LANES, CTest, PyTest
-from support.stage import RELEASE
 from support.waiting import PATIENCE
 
 CONFIGURED = ("tests/build --configure",)
@@ -17,6 +16,9 @@ SANITIZED_CHECKS = ("tests/build --checks asan",)
 # These programs are not optimised either, so a move of the writer takes several times as long.
 SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITIZED": "1",
                    "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
+# A commit that has passed `tests/run lint`. CI gives clang-tidy only the files that have changed since then, so move
+# this forward when that step gets slow.
+LINTED = "15aa16ea"
 COMPILE_SECONDS = 3 * 3600
 # Labs at once on two cores. With more, the labs miss their time limits, and the list is no quicker.
 RELEASE_LANES = 3 if PATIENCE < 1.5 else 2
@@ -139,7 +141,7 @@ LISTS = {
     "ci": (SANITIZED_UNIT, in_full(LINT),
            dataclasses.replace(SIMULATION, builds=WITHOUT_CHECKS, options=("--label-exclude", "long"),
                                in_background=True),
-           in_full(dataclasses.replace(NEW_FILES, environment={"MMM_LINT_SINCE": RELEASE}, in_background=True)),
+           in_full(dataclasses.replace(NEW_FILES, environment={"MMM_LINT_SINCE": LINTED}, in_background=True)),
            SELFTEST, COMPONENT,
            in_full(dataclasses.replace(SHORT_CLUSTER, tests=(*ONLY_IN_CI, *PARTS, *BASIC_FAILOVERS)))),
     # The release test. Steps that are not split go to the shards in turn.

@@ -9,7 +9,6 @@ from support.waiting import patient
 
 REPOSITORY = os.path.dirname(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
 STAGE = os.environ.get("MMM_STAGE") or os.path.join(REPOSITORY, "build", "stage")
-RELEASE = "beeb671"  # the commit of the last release
 RESOURCE_DIR = "/usr/lib/ocf/resource.d"
 CLEAN_ENV = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "HOME": "/nonexistent"}
 
