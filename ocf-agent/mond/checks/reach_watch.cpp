@@ -23,6 +23,9 @@ namespace {
 
 /// A server that has just been restarted is still missed for a moment.
 constexpr std::chrono::milliseconds complaint_counts_after{2000};
+/// When all firewalls open again, the witnesses may reach the other master some seconds before they
+/// withdraw their complaint about the writer.
+constexpr std::chrono::seconds candidate_counts_after{8};
 /// That a client got in says nothing about later ones.
 constexpr std::chrono::seconds refutation_lasts{30};
 
@@ -94,7 +97,12 @@ model::Checked ReachWatch::run(const ocf::Call& call)
 {
     const auto reach = look(call);
     view_.shut_out = reach ? reach->shut_out : "";
-    view_.may_move = reach && reach->may_move;
+    if (reach && reach->may_move) {
+        movable_from_ = movable_from_.value_or(Deadline::after(candidate_counts_after));
+    } else {
+        movable_from_.reset();
+    }
+    view_.may_move = movable_from_ && movable_from_->passed();
     return {reach ? std::vector{reach->doubt} : std::vector<model::Doubt>(), is_suspicious()};
 }
 

@@ -40,7 +40,7 @@ private:
 
     std::optional<model::WritersReach> look(const ocf::Call& call);
 
-    /// Empty unless the role is to move.
+    /// Empty unless another master could take over.
     std::optional<model::WritersReach>
     judge_waiting_commits(const ocf::Call& call, const mysql::Unreached& unreached);
 
@@ -57,6 +57,7 @@ private:
     const mysql::Settings& settings_;
     mysql::ClientView& view_;
     std::optional<Complaint> complaint_;
+    std::optional<Deadline> movable_from_; ///< set while another master could take over
 };
 
 } // namespace mmm::mond
