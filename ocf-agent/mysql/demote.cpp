@@ -6,6 +6,7 @@
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/model/binlog/binlog_file.h"
+#include "lib/model/cluster/cluster_view.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/log_files.h"
 #include "lib/node/note_store.h"
