@@ -3,6 +3,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
+#include "lib/base/process_lock.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/node/client_hold.h"
@@ -64,8 +65,8 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
         return std::nullopt;
     }
     // Pacemaker is about to stop the resource anyway. It can hang for a minute if a monitor fails
-    // while it is being cancelled.
-    if (lease.awaits_parking &&
+    // while it is being cancelled. Only a running mmm_mond ends this wait if no stop comes.
+    if (lease.awaits_parking && ProcessLock::holder(mond_lock_path(resource)) &&
         !cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(true)) {
         return Outcome::of(
             call.environment.expects_promoted() ? ExitCode::promoted : ExitCode::success);
