@@ -30,7 +30,7 @@ Result<> shut_down(
     const std::function<void()>& when_slow);
 
 /// For a background process that holds stop_lock(). Waits for a shutdown that has begun, and kills
-/// a server that stands still.
+/// a server that makes no progress.
 void finish_shutdown(ocf::Call call, const Settings& settings, pid_t pid, WorkWatch work);
 
 /// For a start. Errors: timeout if the last shutdown still goes on when the action must end.
