@@ -4,7 +4,7 @@ mmm_library(mmm_base
     base/background.cpp base/cat.cpp base/confinement.cpp base/field_table.cpp base/file_lock.cpp base/file_passing.cpp
     base/guarded_path.cpp base/ip_address.cpp base/json.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp
     base/replace_file.cpp base/saved_text.cpp base/state_file.cpp base/subprocess.cpp base/whole_file.cpp
-    base/foreign_text.cpp base/program_start.cpp base/process_facts.cpp)
+    base/foreign_text.cpp base/format.cpp base/program_start.cpp base/process_facts.cpp)
 
 add_subdirectory(command)
 add_subdirectory(model)
@@ -13,7 +13,7 @@ mmm_library(mmm_config config/data_homes.cpp config/history_file.cpp config/opti
 target_link_libraries(mmm_config PUBLIC mmm_model)
 
 mmm_library(mmm_db
-    db/applier_workers.cpp db/prepared_xa.cpp
+    db/applier_workers.cpp db/memory_tables.cpp db/prepared_xa.cpp
     db/account_expiry.cpp db/client_try.cpp db/client_library.cpp db/connection.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp
     db/late_acknowledgement.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_cut_transaction.cpp

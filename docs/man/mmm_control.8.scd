@@ -138,7 +138,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	It refuses, and says why, if the cluster could not do without the server, or the server would not return. Examples are the
 	last replica that acknowledges with durability=lossless, a primary that is on its preferred host, and option files that the
 	server cannot read. It also refuses while replication needs what the server has only in its memory: temporary tables of
-	sessions that log statements, and rows of MEMORY tables. If your _init_file_ fills those tables again, add
+	sessions that log statements, and rows of MEMORY tables that the cluster cannot refill. If your _init_file_ fills those tables again, add
 	*--empty-memory-tables*. *--all* needs all hosts ONLINE. Without a primary it restarts only a host that you name, and that
 	has applied all that it has received.
 
@@ -213,7 +213,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	- *Prepared XA transactions* are compared only if the account may list them, which on MySQL 8 needs XA_RECOVER_ADMIN.
 	  Without that, *compare* says so only for a host whose XA transactions are in doubt.
 	- *Not compared:* a host whose replication is delayed, stopped, or has not gained on the primary for five minutes; a large
-	  table without a key, if its checksums differ while clients write; MEMORY tables that differ; the rest of a table after
+	  table without a key, if reading it would keep clients waiting; the rest of a table after
 	  10,000 differing rows; the schema mysql, and so the accounts.
 	- *Between major versions* it ignores column defaults, check constraints, partitions, the text of views, and ".0" in MySQL's
 	  JSON numbers.

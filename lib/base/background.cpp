@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <exception>
 
 namespace mmm {
 
@@ -62,7 +63,13 @@ Result<> run_in_background(
     }
     if (child == 0) {
         leave_parent(name, std::move(kept_files));
-        work();
+        // An exception must not unwind into the copy of the parent's stack.
+        try {
+            work();
+        } catch (const std::exception& failure) {
+            log::error(cat("the background process ", name, " has failed: ", failure.what()));
+            ::_exit(1);
+        }
         ::_exit(0);
     }
     return {};

@@ -9,6 +9,7 @@
 #include "lib/db/held_commits.h"
 #include "lib/db/hold_ups.h"
 #include "lib/db/log_events.h"
+#include "lib/db/memory_tables.h"
 #include "lib/db/named_connections.h"
 #include "lib/db/preflight_queries.h"
 #include "lib/db/prepared_xa.h"
@@ -67,6 +68,19 @@ public:
     Result<model::VolatileTables> read_volatile_tables() override
     {
         return db::read_volatile_tables(connection_);
+    }
+
+    Result<bool> has_memory_rows() override { return db::has_memory_rows(connection_); }
+
+    Result<> skip_missing_rows(bool is_on) override
+    {
+        return db::skip_missing_rows(connection_, is_on);
+    }
+
+    Result<>
+    truncate_memory_tables(bool keeps_filled, const std::function<Result<>()>& when_locked) override
+    {
+        return db::truncate_memory_tables(connection_, keeps_filled, when_locked);
     }
 
     Result<> ask_for_log_end() override

@@ -9,6 +9,11 @@
 
 namespace mmm::db {
 
+bool skips_missing_rows(const Rows& variables)
+{
+    return variables.text(0, "init_slave").starts_with(model::refill_mark);
+}
+
 std::string parse_filter(const Rows& status, std::size_t row, const Rows& variables)
 {
     for (const std::string_view column :
@@ -30,7 +35,7 @@ std::string parse_filter(const Rows& status, std::size_t row, const Rows& variab
     for (const std::string_view name :
          {"slave_skip_errors", "slave_exec_mode", "replicate_events_marked_for_skip"}) {
         if (auto setting = model::skipping_of_rows(name, variables.text(0, name));
-            !setting.empty()) {
+            !setting.empty() && !(name == "slave_exec_mode" && skips_missing_rows(variables))) {
             return setting;
         }
     }

@@ -13,6 +13,9 @@
 
 namespace mmm::db {
 
+/// Builds ServerFacts::skips_missing_rows from the server's variables.
+bool skips_missing_rows(const Rows& variables);
+
 /// Builds ReplicationLink::filter from a row of the replica status and the server's variables.
 std::string parse_filter(const Rows& status, std::size_t row, const Rows& variables);
 

@@ -184,6 +184,7 @@ parse_facts(const std::string& version, const Rows& variables, const Rows& statu
     facts.identity.server_id = server_id_of(variables);
     facts.semi_sync = parse_semi_sync(variables);
     facts.read_only = is_read_only(variables);
+    facts.skips_missing_rows = skips_missing_rows(variables);
     const auto positions = parse_positions(variables);
     RETURN_IF_ERROR(positions);
     const auto server = facts.identity.server_id;

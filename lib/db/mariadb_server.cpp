@@ -144,7 +144,7 @@ Result<model::ServerFacts> MariadbServer::read_facts()
         " @@global.rpl_semi_sync_master_wait_no_slave AS semi_sync_waits_alone,"
         " @@global.rpl_semi_sync_slave_enabled AS semi_sync_replica,"
         " @@global.slave_skip_errors AS slave_skip_errors, @@global.slave_exec_mode AS "
-        "slave_exec_mode,"
+        "slave_exec_mode, @@global.init_slave AS init_slave,"
         " @@global.replicate_events_marked_for_skip AS replicate_events_marked_for_skip");
     if (!rows) {
         return std::move(rows).error().during("reading the server's role and GTID set");

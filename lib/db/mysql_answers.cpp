@@ -276,6 +276,7 @@ Result<model::ServerFacts> parse_mysql_facts(
         parse_number<std::uint32_t>(variables.text(0, "server_id")).value_or(0),
         variables.text(0, "server_uuid")};
     facts.read_only = variables.text(0, "read_only") != "0";
+    facts.skips_missing_rows = skips_missing_rows(variables);
     facts.offline_mode = variables.text(0, "offline_mode") == "1";
     // On the way from one mode to the other some transactions have no id: places tell then.
     facts.uses_gtid = variables.text(0, "gtid_mode") == "ON";

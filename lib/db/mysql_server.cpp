@@ -193,7 +193,9 @@ Result<model::ServerFacts> MysqlServer::read_facts()
                 dialect_.variable_prefix,
                 "skip_errors AS slave_skip_errors, @@global.",
                 dialect_.variable_prefix,
-                "exec_mode AS slave_exec_mode"),
+                "exec_mode AS slave_exec_mode, @@global.init_",
+                dialect_.variable_prefix.substr(0, dialect_.variable_prefix.size() - 1),
+                " AS init_slave"),
             // 5.7 has brought both.
             dialect_.has_super_read_only ? ", @@global.offline_mode AS offline_mode" : ""));
     if (!variables) {

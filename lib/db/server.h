@@ -19,6 +19,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -187,6 +188,17 @@ public:
     virtual Result<> repeat_xa(const model::XaRepetition& statement) = 0;
 
     virtual Result<model::VolatileTables> read_volatile_tables() = 0;
+
+    /// True if any MEMORY table has a row.
+    virtual Result<bool> has_memory_rows() = 0;
+
+    /// Switches model::ServerFacts::skips_missing_rows. A site's own slave_exec_mode stays.
+    virtual Result<> skip_missing_rows(bool is_on) = 0;
+
+    /// On the writer: empties all MEMORY tables, and so those of the replicas. `when_locked` is
+    /// called once no client can write them. With `keeps_filled`, tables that have rows stay.
+    virtual Result<>
+    truncate_memory_tables(bool keeps_filled, const std::function<Result<>()>& when_locked) = 0;
 
     /// Call right after a server start. MariaDB notes an XA statement, DDL or a MyISAM write as
     /// applied only after it has logged that, and after a crash in between it would apply it twice.

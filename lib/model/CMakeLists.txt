@@ -6,7 +6,8 @@ mmm_library(mmm_model
     server/outside_source.cpp server/preflight.cpp server/preflight_data.cpp server/privileges.cpp server/server_text.cpp
     server/variable_table.cpp server/version_rule.cpp server/waiting_settings.cpp server/event_record.cpp server/cached_pages.cpp
     history/incident.cpp history/move_history.cpp history/move_history_text.cpp
-    host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
+    host/admin_order.cpp host/commit_wait.cpp host/data_standing.cpp host/job_record.cpp server/table_files.cpp following/peer_catch_up.cpp
+    host/doubts.cpp host/expiry.cpp host/failed_logins.cpp
     host/health.cpp host/host_checks.cpp host/host_progress.cpp host/host_reason.cpp host/host_report.cpp host/host_state.cpp
     host/disk_usage.cpp host/host_verdict.cpp host/operator_request.cpp host/unreached_server.cpp host/version_standing.cpp
     host/client_tries.cpp host/ways_in.cpp host/client_troubles.cpp host/replica_lag.cpp host/slow_work.cpp host/backlog_watch.cpp server/applier_settings.cpp

@@ -75,8 +75,8 @@ void list_cached_fields(auto& table, auto& state)
     // Under a new name, so that the attributes are read again after an upgrade from 0.6.0.
     table.field("data_configuration", state.difference.configuration);
     table.field_if_set("data_doubt", state.difference.doubt);
-    table.field_if_set("comparisons", state.comparisons.tries);
-    table.field_if_set("compared_at_ms", state.comparisons.ended_at_ms);
+    table.field_if_set("lacks_memory_rows", state.difference.lacks_memory_rows);
+    table.fields_with_prefix("job.", state.jobs);
     table.field("missed", state.missed.hosts);
     table.field("missed_at_ms", state.missed.at_ms);
     table.field("versions.older_series", state.versions.older_series);
@@ -311,11 +311,6 @@ Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
 Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".upkeep-lock"), deadline);
-}
-
-Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline)
-{
-    return FileLock::take(model::lock_or_socket(resource, ".compare-lock"), deadline);
 }
 
 Result<FileLock> lock_site(const std::string& resource, Deadline deadline)

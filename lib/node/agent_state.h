@@ -74,16 +74,9 @@ struct CachedDifference {
     std::string configuration;
     bool differs = false;
     std::string doubt = {}; ///< model::describe_doubt_of_data()
+    bool lacks_memory_rows = false;
 
     bool operator==(const CachedDifference&) const = default;
-};
-
-/// The comparisons by which the cluster tries to clear this host (data_doubts.h).
-struct OwnComparisons {
-    unsigned tries = 0;
-    std::int64_t ended_at_ms = 0; ///< of uptime
-
-    bool operator==(const OwnComparisons&) const = default;
 };
 
 /// When this host last checked that the cluster still has its report (report_check.h).
@@ -216,7 +209,6 @@ struct AgentState {
     std::optional<CachedNeighbours> neighbours;
     std::optional<CachedOrder> order;
     CachedDifference difference;
-    OwnComparisons comparisons;
     std::optional<CachedReach> reach;
     MissedNeighbours missed;
     model::VersionStanding versions;
@@ -245,6 +237,7 @@ struct AgentState {
     NotesWatch notes;
     /// By the name of a check, or of other work that has them: model::encode_doubts().
     Values doubts;
+    Values jobs; ///< by the name of a job: its model::JobRecord
     /// By the name of a check, in uptime: when it counts as overdue, or when a monitor runs it
     /// next.
     std::map<std::string, std::int64_t, std::less<>> overdue;
@@ -330,9 +323,6 @@ Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
 
 /// Held while reporting which masters this host does not reach.
 Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline);
-
-/// Held by the process that compares this host's data by itself.
-Result<FileLock> lock_comparison(const std::string& resource, Deadline deadline);
 
 /// Held while writing this host's report to the cluster.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);

@@ -57,7 +57,7 @@ mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)
 target_link_libraries(mmm_observe PUBLIC mmm_node mmm_tool_adapters Threads::Threads)
 
 mmm_library(mmm_compare compare/compared_server.cpp compare/schema_comparison.cpp compare/table_comparison.cpp
-    compare/xa_comparison.cpp)
+    compare/gentle_read.cpp compare/memory_refill.cpp compare/xa_comparison.cpp)
 target_link_libraries(mmm_compare PUBLIC mmm_node mmm_tool_adapters)
 
 mmm_library(mmm_copies

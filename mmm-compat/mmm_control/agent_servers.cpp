@@ -6,6 +6,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/db/buffer_pool.h"
+#include "lib/db/grants.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
@@ -160,10 +161,17 @@ AgentServers::read_memory(const model::MmmView& roles, const std::string& host, 
         "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slave_open_temp_tables', "
         "'Replica_open_temp_tables')");
     RETURN_IF_ERROR(open);
-    const auto tables = connection->query(
+    const auto granted = db::read_privileges(*connection);
+    RETURN_IF_ERROR(granted);
+    const bool may_refill = model::not_granted(model::refill_privileges(), *granted).empty();
+    const auto tables = connection->query(cat(
         "SELECT TABLE_SCHEMA AS owner, TABLE_NAME AS name FROM information_schema.TABLES"
         " WHERE ENGINE = 'MEMORY' AND TABLE_SCHEMA NOT IN ('information_schema', "
-        "'performance_schema')");
+        "'performance_schema')",
+        may_refill
+            ? " AND (TABLE_SCHEMA, TABLE_NAME) IN (SELECT EVENT_OBJECT_SCHEMA, EVENT_OBJECT_TABLE"
+              " FROM information_schema.TRIGGERS WHERE EVENT_MANIPULATION = 'INSERT')"
+            : ""));
     RETURN_IF_ERROR(tables);
     model::ServerMemory memory{parse_number<std::uint64_t>(open->text(0, "Value")).value_or(0)};
     for (std::size_t row = 0; row < tables->size(); ++row) {

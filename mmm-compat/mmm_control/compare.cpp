@@ -3,18 +3,21 @@
 #include "mmm-compat/mmm_control/compare.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/following/stopped_replicas.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
+#include "lib/node/doubted_tables.h"
 #include "lib/tools/compare/schema_comparison.h"
 #include "lib/tools/compare/xa_comparison.h"
 #include "mmm-compat/mmm_control/login_file.h"
 #include "mmm-compat/mmm_control/watch.h"
 
 #include <algorithm>
+#include <memory>
 
 namespace mmm::control {
 namespace {
@@ -71,13 +74,109 @@ Result<db::Account> comparing_account(const mysql::Settings& settings, const Com
     return command.login.empty() ? accounts->agent : account_in(command.login);
 }
 
+bool lacks_memory_rows(const model::Host* host)
+{
+    return host != nullptr && host->crash && !host->crash->emptied.empty();
+}
+
+bool is_doubted(const model::Host& host)
+{
+    return host.is_known_to_differ() || host.has_inherited_data() ||
+           (host.crash && host.crash->is_of_crash());
+}
+
+/// False for a host whose rows differ on purpose, or cannot be read.
+bool replicates_everything(const model::Host& host)
+{
+    return host.running && host.why() != model::HostReason::quarantine && host.bystander.empty() &&
+           host.filter.empty();
+}
+
+/// The first host that the command names is the reference. Further ones limit the comparison.
+Result<std::vector<const model::Host*>>
+peers_to_compare(const model::MmmView& roles, const Command& command, const std::string& reference)
+{
+    for (const auto& name : command.arguments) {
+        if (roles.find_host(name) == nullptr) {
+            return Error{Errc::bad_parameter, formatted("there is no host '{}'", name)};
+        }
+    }
+    std::vector<const model::Host*> hosts;
+    for (const auto& host : roles.hosts) {
+        if (host.name != reference && replicates_everything(host) &&
+            (command.arguments.size() < 2 || contains(command.arguments, host.name))) {
+            hosts.push_back(&host);
+        }
+    }
+    if (hosts.empty()) {
+        return Error{
+            Errc::refused,
+            formatted(
+                "there is no writer, and no other host to compare {} with. Next: mmm_control why",
+                reference)};
+    }
+    return hosts;
+}
+
+/// In a cluster without a writer. Empty if no master runs.
+std::string reference_among_peers(const model::MmmView& roles, const Command& command)
+{
+    if (!command.arguments.empty()) {
+        return command.arguments.front();
+    }
+    const auto master = std::ranges::find_if(roles.hosts, [](const model::Host& host) {
+        return host.mode == model::HostMode::master && replicates_everything(host);
+    });
+    return master == roles.hosts.end() ? "" : master->name;
+}
+
+model::TablesInDoubt find_tables_in_doubt(
+    const model::MmmView& roles, const Command& command, const model::ComparisonReport& report)
+{
+    model::TablesInDoubt in_doubt{.are_all = !command.is_automatic};
+    for (const auto& host : roles.hosts) {
+        if (report.is_among_peers
+                ? host.name == report.reference
+                : command.arguments.empty() || contains(command.arguments, host.name)) {
+            in_doubt.add(
+                host.comparison,
+                host.crash,
+                host.crash ? mysql::read_doubted_tables(roles.database, host.name, *host.crash)
+                           : std::nullopt);
+        }
+    }
+    // Without a writer there is nothing to refill them from.
+    in_doubt.are_those_in_memory = in_doubt.are_those_in_memory && !report.is_among_peers;
+    return in_doubt;
+}
+
+/// Opens CompareMonitor::find_stand_in's server when it is first needed.
+auto stand_in_finder(
+    const model::MmmView& roles, const mysql::Settings& settings, const db::Account& account)
+{
+    return [&, opened = std::make_shared<std::optional<ComparedServer>>()]() -> ComparedServer* {
+        for (const auto& host : roles.hosts) {
+            if (!*opened && !host.promoted && host.state == model::HostState::online &&
+                !host.crash && !host.ring_write && !is_doubted(host) &&
+                replicates_everything(host)) {
+                if (auto server = open_compared_server(settings, host.name, account)) {
+                    *opened = *std::move(server);
+                }
+            }
+        }
+        return *opened ? &**opened : nullptr;
+    };
+}
+
 Result<> fill_report(
     model::ComparisonReport& report,
     const ClusterLook& look,
     const Command& command,
-    const CompareMonitor& monitor)
+    CompareMonitor monitor)
 {
-    const auto wanted = hosts_to_compare(look.roles, command, report.reference);
+    const auto wanted = report.is_among_peers
+                            ? peers_to_compare(look.roles, command, report.reference)
+                            : hosts_to_compare(look.roles, command, report.reference);
     RETURN_IF_ERROR(wanted);
     const auto settings = mysql::configured_settings(look.roles.definition);
     const auto account = comparing_account(settings, command);
@@ -85,18 +184,25 @@ Result<> fill_report(
     auto reference = open_compared_server(settings, report.reference, *account);
     RETURN_IF_ERROR(reference);
 
-    model::TablesInDoubt in_doubt{.are_all = !command.is_automatic};
-    for (const auto& host : look.roles.hosts) {
-        if (command.arguments.empty() || contains(command.arguments, host.name)) {
-            in_doubt.add(host.comparison, host.crash);
+    reference->is_at_rest = report.is_among_peers;
+    reference->lacks_memory_rows = lacks_memory_rows(look.roles.find_host(report.reference));
+    if (command.is_automatic && !report.is_among_peers) {
+        monitor.refills = true;
+        // A difference between two replicas counts against the one in doubt.
+        if (!command.arguments.empty()) {
+            monitor.find_stand_in = stand_in_finder(look.roles, settings, *account);
         }
     }
+
+    const auto in_doubt = find_tables_in_doubt(look.roles, command, report);
     report.is_limited = report.is_limited || !in_doubt.are_all;
-    report.covers_reference = in_doubt.are_all || command.arguments.empty();
+    report.covers_reference = report.is_among_peers ? command.arguments.size() < 2
+                                                    : in_doubt.are_all || command.arguments.empty();
 
     std::vector<ComparedHost> hosts;
     for (const auto* host : *wanted) {
         model::HostComparison found{host->name, host->why() == model::HostReason::quarantine};
+        found.is_in_doubt = is_doubted(*host);
         auto server = host->running ? open_compared_server(settings, host->name, *account)
                                     : Error{Errc::unreachable, "its server does not run"};
         if (server && found.is_apart && command.arguments.empty()) {
@@ -113,14 +219,16 @@ Result<> fill_report(
             report.hosts.push_back(std::move(found));
             continue;
         }
-        if (!found.is_apart && !command.arguments.empty()) {
+        if (!found.is_apart && (!command.arguments.empty() || report.is_among_peers)) {
             found.has_stopped =
                 model::has_failed_applier(server->replication->read_facts().value_or({}));
-            found.is_apart = found.has_stopped;
+            found.is_apart = found.has_stopped && !report.is_among_peers;
         }
         server->is_apart = found.is_apart;
+        server->lacks_memory_rows = lacks_memory_rows(host);
         note_missing_privileges(*reference, command, found);
         note_missing_privileges(*server, command, found);
+        found.covers_memory = !report.is_among_peers;
         hosts.push_back({*std::move(server), std::move(found)});
     }
     if (!hosts.empty()) {
@@ -200,6 +308,14 @@ void record_results(
                 host.name);
         }
     };
+    if (report.is_among_peers) {
+        const auto* host = now.find_host(report.reference);
+        if (const auto agreeing = model::agreeing_peers(report.hosts);
+            host != nullptr && !agreeing.empty() && report.covers_reference) {
+            end_crash(*host, agreeing);
+        }
+        return;
+    }
     // The two masters are equal, whichever of them is the writer by now.
     const auto end_ring_write = [&](const std::string& name) {
         const auto* host = now.find_host(name);
@@ -270,8 +386,12 @@ Reply compare(const CommandLine& line, ControlCluster& cluster, const Limits& li
         !command.tables.empty(),
         cluster.wall_clock_ms() / 1000};
     if (report.reference.empty()) {
-        return comparison_failure(
-            command, "there is no writer to compare with. Next: mmm_control why");
+        report.reference = reference_among_peers(look->roles, command);
+        report.is_standby = false;
+        report.is_among_peers = true;
+    }
+    if (report.reference.empty()) {
+        return comparison_failure(command, "no master is running. Next: mmm_control why");
     }
     constexpr std::chrono::seconds progress_interval{5};
     auto next_line = Deadline::after(progress_interval);

@@ -8,7 +8,8 @@
 
 namespace mmm::control {
 
-/// Changes no data. Records each host's result in the cluster's configuration.
+/// Changes no data, except that --auto refills emptied MEMORY tables. Records each host's result in
+/// the cluster's configuration.
 Reply compare(const CommandLine& line, ControlCluster& cluster, const Limits& limits);
 
 } // namespace mmm::control

@@ -18,31 +18,6 @@ constexpr std::string_view loading_session =
     ";\nSET foreign_key_checks = 0 /*M! , check_constraint_checks = 0 */ /*M!101100 , "
     "system_versioning_insert_history = 1 */;\n";
 
-Result<> copy_table(db::Connection& source, const model::StoredTable& table, const Sender& send)
-{
-    constexpr std::size_t statement_size = 1U << 20U;
-    const auto columns = model::stored_columns(table);
-    std::vector<std::string> names;
-    names.reserve(columns.size());
-    for (const auto& column : columns) {
-        names.push_back(model::sql_name(column.name));
-    }
-    const auto beginning =
-        cat("INSERT INTO ", model::sql_name(table.name), " (", join(names, ","), ") VALUES ");
-    std::string statement;
-    const auto flush = [&] {
-        return statement.empty() ? Result<>() : send(std::exchange(statement, {}) + ";\n");
-    };
-    RETURN_IF_ERROR(source.for_each_row(
-        cat("SELECT ", model::exact_values(columns), " FROM ", model::all_rows_of(table)),
-        [&](const db::Rows::Row& row) {
-            statement += statement.empty() ? beginning : ",";
-            model::append_exact_row(statement, columns, row);
-            return statement.size() < statement_size ? Result<>() : flush();
-        }));
-    return flush();
-}
-
 } // namespace
 
 Result<std::vector<model::StoredTable>> read_time_zone_tables(db::Connection& source)
@@ -110,7 +85,10 @@ copy_rows(db::Connection& source, const std::vector<model::StoredTable>& tables,
         if (table.name.schema == "mysql") {
             RETURN_IF_ERROR(send(cat("TRUNCATE TABLE ", model::sql_name(table.name), ";\n")));
         }
-        if (auto copied = copy_table(source, table, send); !copied) {
+        const auto send_insert = [&](std::string statement) {
+            return send(std::move(statement) + ";\n");
+        };
+        if (auto copied = db::for_each_insert(source, table, send_insert); !copied) {
             return std::move(copied).error().during(
                 cat("copying ", model::SchemaObject{table.name}.to_text()));
         }

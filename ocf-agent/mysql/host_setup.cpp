@@ -11,6 +11,7 @@
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/cluster_settings.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/host/unsafe_tables.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
 #include <algorithm>

@@ -14,12 +14,12 @@
 #include "ocf-agent/mysql/following/own_log.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
-#include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report_check.h"
+#include "ocf-agent/mysql/jobs/data_jobs.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -140,7 +140,7 @@ void tend_host(
     settle_power_loss(call, facts);
     report_notes(call, settings);
     judge_server(call, settings, server, facts, {});
-    compare_if_in_doubt(call, settings, facts);
+    clear_data_doubts(call, settings, server, facts);
     look_at_neighbours(call, settings, facts);
     check_report(call);
 }

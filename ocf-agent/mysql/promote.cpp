@@ -9,6 +9,7 @@
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/data_jobs.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -224,6 +225,10 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     log_phase(4, "make the server writable");
     if (const auto opened = steps.run_before<model::TakeOverEvents>(); !opened) {
         return give_up(opened.error());
+    }
+
+    if (facts.skips_missing_rows && !is_writable) {
+        reset_memory_tables(settings, server);
     }
 
     if (gate) { // before the writer's address arrives

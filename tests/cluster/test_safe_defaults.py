@@ -111,10 +111,12 @@ class ThreeHosts(SafeDefaults):
         writer, other = self.masters()
         count = "SELECT COUNT(*) FROM app.visits WHERE page = 'home'"
         self.sql(writer, "CREATE TABLE app.visits (id INT PRIMARY KEY, page CHAR(9)) ENGINE=MyISAM")
-        self.wait_for_rows(other, count, "0")
+        self.sql(writer, "INSERT INTO app.visits VALUES (0, 'away'); DELETE FROM app.visits; "
+                         "CREATE TABLE app.sooner (id INT)")
+        self.wait_for_rows(other, "SELECT COUNT(*) FROM app.sooner", "0")
         self.lab("mysqld", other, "kill")
         self.wait_for("the cluster's own comparison",
-                      lambda: "the comparison has ended with status" in self.lab("logs", other), 90)
+                      lambda: "comparing the tables that are in doubt" in self.lab("logs", other), 90)
         self.wait_until_whole()
 
         self.run_on(other, "sync", "--file-system", "/var/lib/mysql")

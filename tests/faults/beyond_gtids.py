@@ -170,20 +170,24 @@ def a_replica_is_killed_under_xa(scene):
 
 @scenario(servers=BOTH, longest=3)
 def a_replica_loses_the_rows_of_a_memory_table(scene):
-    """restart refuses. After a kill the host serves no readers, until the writer's table is empty too."""
+    """A restart refills the table. With an INSERT trigger it cannot be refilled, so restart refuses. After a kill the
+    host serves no readers until the writer's table is empty too."""
     make(scene, "carts", "CREATE TABLE app.carts (id INT PRIMARY KEY) ENGINE=MEMORY; INSERT INTO app.carts VALUES (1)")
     on_all_hosts(scene, "SELECT id FROM app.carts", "1")
+    told = scene.control("restart", "slave1")
+    assert told.startswith("OK") and scene.sql("slave1", "SELECT id FROM app.carts") == "1", told
+    scene.sql(scene.writer_, "CREATE TRIGGER app.seen BEFORE INSERT ON app.carts FOR EACH ROW SET @seen = 1")
+    on_all_hosts(scene, "SELECT TRIGGER_NAME FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'app'", "seen")
     refusal = scene.control("restart", "slave1")
     assert "would empty its MEMORY tables (app.carts)" in refusal, refusal
     scene.kill("slave1")
     scene.why_says("slave1", "has emptied its MEMORY tables (app.carts)")
-    scene.control("compare", "slave1")
+    scene.why_says("slave1", "the data comparison")
+    assert "INSERT trigger" in scene.control("compare", "--auto", "slave1")
     assert scene.not_online() == {"slave1": "AWAITING_RECOVERY"}
     scene.sql(scene.writer_, "TRUNCATE app.carts")
     scene.control("compare", "slave1")
     scene.wait("state=slave1:ONLINE")
-    told = scene.control("restart", "slave1")
-    assert told.startswith("OK"), told
     scene.sql(scene.writer_, "DROP TABLE app.carts")
 
 

@@ -32,7 +32,8 @@ FOLDERS = {
 PURE = ("lib/model/", "lib/tools/model/")
 # What of lib/base neither waits, reads, writes nor logs.
 PURE_BASE = {"lib/base/" + name for name in (
-    "byte_cursor.h", "cat.h", "encoded_field.h", "field_table.h", "ip_address.h", "json.h", "percent_text.h", "result.h", "text.h",
+    "byte_cursor.h", "cat.h", "encoded_field.h", "field_table.h", "format.h",
+    "ip_address.h", "json.h", "percent_text.h", "result.h", "text.h",
     "text_fields.h", "foreign_text.h", "xml_text.h")}
 PURE_SYSTEM = {"iconv.h", "regex.h", "zlib.h"}  # they only compute
 IMPURE_STANDARD = {"iostream", "fstream", "filesystem", "thread", "mutex", "future", "random", "cstdio", "ctime"}

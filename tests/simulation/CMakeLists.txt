@@ -54,9 +54,9 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/ocf-agent/runtime/run_agent.cp
     COMPILE_DEFINITIONS read_environment=known_environment)
 
 mmm_simulated(simulated_adapters lib
-    base/cat.cpp base/field_table.cpp base/ip_address.cpp base/json.cpp base/process_facts.cpp base/foreign_text.cpp cluster/corosync_times.cpp cluster/pacemaker_tools.cpp
+    base/cat.cpp base/format.cpp base/field_table.cpp base/ip_address.cpp base/json.cpp base/process_facts.cpp base/foreign_text.cpp cluster/corosync_times.cpp cluster/pacemaker_tools.cpp
     cluster/attribute_tools.cpp cluster/epoch_tools.cpp cluster/resource_tools.cpp cluster/tool_answers.cpp
-    db/applier_workers.cpp db/prepared_xa.cpp db/commit_counters.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
+    db/applier_workers.cpp db/memory_tables.cpp db/prepared_xa.cpp db/commit_counters.cpp db/grants.cpp db/held_commits.cpp db/hold_ups.cpp db/link_options.cpp db/log_events.cpp db/mariadb_answers.cpp db/mariadb_domain.cpp
     db/mariadb_position.cpp db/named_connections.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_dialect.cpp db/mysql_relay_log.cpp
     db/mysql_cut_transaction.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp db/preflight_queries.cpp
     db/relay_log_reader.cpp db/relay_log_scan.cpp db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp)

@@ -15,6 +15,8 @@
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/started_tables.h"
+#include "ocf-agent/mysql/host/unsafe_tables.h"
+#include "ocf-agent/mysql/jobs/data_jobs.h"
 #include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -311,8 +313,15 @@ Result<bool> wait_for_workers(
     return server.wait_until_applied(goal, deadline);
 }
 
-void compare_if_in_doubt(
-    const ocf::Call& /*call*/, const Settings& /*settings*/, const model::ServerFacts& /*facts*/)
+void clear_data_doubts(
+    const ocf::Call& /*call*/,
+    const Settings& /*settings*/,
+    db::Server& /*server*/,
+    const model::ServerFacts& /*facts*/)
+{
+}
+
+void reset_memory_tables(const Settings& /*settings*/, db::Server& /*server*/)
 {
 }
 

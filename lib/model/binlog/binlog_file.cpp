@@ -416,6 +416,38 @@ Result<std::set<LoggedTable>> tables_without_xid(const LogBytes& binlog)
     return tables;
 }
 
+Result<LoggedTimes> times_in(const LogBytes& binlog, std::int64_t now)
+{
+    LoggedTimes times;
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        const auto time = event.head.time;
+        if ((event.head.is_gtid() || event.head.type == event_type::query) && time != 0 &&
+            time <= now) {
+            times = {
+                times.first == 0 ? time : std::min(times.first, time), std::max(times.last, time)};
+        }
+        return {};
+    }));
+    return times;
+}
+
+Result<std::set<LoggedTable>> tables_written_since(const LogBytes& binlog, std::int64_t since)
+{
+    std::set<LoggedTable> tables;
+    bool has_begun = false; // an event has the time at which its statement began
+    RETURN_IF_ERROR(for_each_event(binlog, [&](const FileEvent& event) -> Result<> {
+        has_begun = has_begun || event.head.time >= since;
+        if (has_begun && event.head.type == event_type::compressed_transaction) {
+            return Error{Errc::unsupported, "the binary log has compressed transactions"};
+        }
+        if (has_begun && event.head.type == event_type::table_map) {
+            tables.insert(table_of_map(event.bytes_in(binlog)));
+        }
+        return {};
+    }));
+    return tables;
+}
+
 Result<> for_each_xa(const LogBytes& binlog, const std::function<void(const LoggedXa&)>& take)
 {
     const bool has_checksum = has_checksums(binlog);

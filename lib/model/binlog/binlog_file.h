@@ -134,6 +134,20 @@ struct LoggedTable {
 /// the transaction has also read or written an Aria table. Errors: those of transactions_from().
 Result<std::set<LoggedTable>> tables_without_xid(const LogBytes& binlog);
 
+/// In seconds since the epoch; 0 if there is no such event.
+struct LoggedTimes {
+    std::int64_t first = 0;
+    std::int64_t last = 0;
+};
+
+/// The earliest and the latest time of the transactions. SET TIMESTAMP can give them any time, so
+/// those after `now` are left out. Errors: those of transactions_from().
+Result<LoggedTimes> times_in(const LogBytes& binlog, std::int64_t now);
+
+/// The tables whose rows were changed from the first event of the time `since` on. Errors: those of
+/// transactions_from(); unsupported for a compressed transaction.
+Result<std::set<LoggedTable>> tables_written_since(const LogBytes& binlog, std::int64_t since);
+
 /// A statement of a two-phase commit.
 struct LoggedXa {
     enum class Verb { prepare, commit, roll_back };

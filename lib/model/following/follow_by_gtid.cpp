@@ -406,4 +406,11 @@ Plan plan_ring(
     return {};
 }
 
+Transactions left_out(const ServerFacts& source, const Transactions& goal)
+{
+    return source.read_only && source.family == ServerFamily::mariadb
+               ? source.executed.written_by(source.identity).ahead_of(goal)
+               : Transactions();
+}
+
 } // namespace mmm::model

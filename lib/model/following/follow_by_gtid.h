@@ -76,4 +76,7 @@ Plan plan_ring(
     const std::vector<HostFacts>& peers,
     const std::optional<RingOffers>& offers = std::nullopt);
 
+/// ReplicateFrom::left_out, for a host that fetches `goal` from a source that may be read-only.
+Transactions left_out(const ServerFacts& source, const Transactions& goal);
+
 } // namespace mmm::model

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/field_table.h"
+#include "lib/base/format.h"
 #include "lib/base/percent_text.h"
 #include "lib/base/text.h"
 
@@ -153,11 +154,10 @@ std::string describe_crash(const UncheckedTables& crash)
     }
     const auto of_memory = cat("its MEMORY tables (", join(crash.emptied, ", "), ")");
     if (!crash.is_of_crash()) {
-        return cat(
-            "the start of its server has emptied ",
-            of_memory,
-            "; if other hosts have rows there, TRUNCATE these tables on the writer, or make them "
-            "InnoDB tables there and clone this host");
+        return formatted(
+            "the start of its server has emptied {}; their rows are copied from the writer "
+            "automatically",
+            of_memory);
     }
     std::vector<std::string> parts;
     const auto add = [&](bool is_in_doubt, std::string part) {
@@ -184,13 +184,6 @@ std::string describe_doubt_of_data(
         return describe_difference(*comparison);
     }
     return crash ? describe_crash(*crash) : "";
-}
-
-std::chrono::seconds pause_before_comparison(unsigned tries)
-{
-    using namespace std::chrono_literals;
-    constexpr std::array<std::chrono::seconds, 6> pauses{0s, 30s, 5min, 1h, 6h, 24h};
-    return pauses.at(std::min<std::size_t>(tries, pauses.size() - 1));
 }
 
 std::string describe_ring_write(const UncheckedTables& write)

@@ -4,7 +4,6 @@
 // crash or a write that may have changed rows. All are permanent node attributes. Pure.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -44,8 +43,8 @@ struct LastComparison {
 };
 
 /// Tables that may differ between hosts whose GTIDs are equal, until they are compared:
-/// - MyISAM and Aria tables after a crash. A statement that was under way has changed some rows,
-///   and is in no binary log.
+/// - MyISAM and Aria tables that were being written at a crash. A statement that was under way has
+///   changed some rows, and is in no binary log.
 /// - All tables after a crash of a server that did not sync each commit. InnoDB and the binary log
 ///   may have lost different commits.
 /// - Sequences and prepared XA transactions after a crash, and the tables of a DDL statement that a
@@ -56,7 +55,7 @@ struct LastComparison {
 ///   the writer's, while the writer's replaces it.
 struct UncheckedTables {
     std::int64_t at = 0;             ///< seconds since the epoch, when the agent noticed it
-    std::vector<std::string> tables; ///< the first few
+    std::vector<std::string> tables; ///< the first few; lib/node/doubted_tables.h has all
     bool was_unsynced = false;       ///< concerns all tables
     /// When the agent noticed a loss of power, which takes confirmed rows from such tables; or 0.
     std::int64_t lost_power_at = 0;
@@ -95,10 +94,6 @@ std::string describe_crash(const UncheckedTables& crash);
 /// With durability=lossless such a host is no candidate and serves no readers.
 std::string describe_doubt_of_data(
     const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash);
-
-/// The pause before the cluster's next comparison of a host in doubt, after so many that left the
-/// doubt.
-std::chrono::seconds pause_before_comparison(unsigned tries);
 
 std::string describe_ring_write(const UncheckedTables& write);
 

@@ -39,7 +39,8 @@ constexpr auto trouble_words = std::to_array<std::string_view>(
      "stray",
      "unfit",
      "applier_blocked",
-     "remark"});
+     "remark",
+     "job"});
 
 } // namespace
 

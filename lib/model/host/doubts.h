@@ -37,7 +37,8 @@ enum class Trouble {
     unfit,        ///< as the writer, this master would not serve the application
     // Information only:
     applier_blocked,
-    remark
+    remark,
+    job ///< a background job is running or has failed
 };
 
 struct Doubt {

@@ -446,13 +446,6 @@ private:
         plan_.steps.emplace_back(WaitUntilApplied{goal, source->name});
     }
 
-    [[nodiscard]] static Transactions left_out(const ServerFacts& source, const Transactions& goal)
-    {
-        return source.read_only && source.family == ServerFamily::mariadb
-                   ? source.executed.written_by(source.identity).ahead_of(goal)
-                   : Transactions();
-    }
-
     [[nodiscard]] bool is_fetching_from(const HostFacts& source) const
     {
         return !is_delayed() && self_.replicates_from(source) && self_.facts->link->uses_gtid &&

@@ -3,6 +3,7 @@
 #include "lib/model/promotion/proof.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
@@ -274,27 +275,37 @@ std::optional<Gap> gap_of_rows(const PromotionView& view)
     const auto& crash = view.rules.crash;
     if (view.was_writer(self)) {
         const bool has_lost_power = crash && crash->lost_power_at > term->opened_at_ms / 1000;
-        return has_lost_power ? std::optional(
-                                    Gap{cat("the last writer ",
-                                            self,
-                                            " has lost power, so its MyISAM and Aria tables (",
-                                            join(crash->tables, ", "),
-                                            ") may lack committed rows"),
-                                        "let the other master take over, or check these tables",
-                                        false})
-                              : std::nullopt;
+        return has_lost_power
+                   ? std::optional(
+                         Gap{cat("the last writer ",
+                                 self,
+                                 " has lost power, so its MyISAM and Aria tables (",
+                                 join(crash->tables, ", "),
+                                 ") may lack committed rows"),
+                             "wait for the automatic comparison with the other hosts; if they "
+                             "differ, let the other master take over, or check these tables",
+                             false})
+                   : std::nullopt;
     }
     // The rows of MEMORY tables end with the writer's server, so nothing is won by waiting for it.
     const auto lasting = crash && crash->is_of_crash() ? crash : std::nullopt;
     const auto doubt = term ? describe_doubt_of_data(view.rules.comparison, lasting) : "";
-    return doubt.empty() ? std::nullopt
-                         : std::optional(
-                               Gap{cat(self, " may lack committed rows: ", doubt),
-                                   cat("while ",
-                                       term->writer,
-                                       " is the writer, run mmm_control compare or mmm_clone ",
-                                       self),
-                                   false});
+    if (doubt.empty()) {
+        return std::nullopt;
+    }
+    const bool differs =
+        view.rules.comparison && view.rules.comparison->result == DataResult::differs;
+    return Gap{
+        formatted("{} may lack committed rows: {}", self, doubt),
+        differs ? formatted(
+                      "while {} is the writer, run mmm_control compare or mmm_clone {}",
+                      term->writer,
+                      self)
+                : formatted(
+                      "wait for the automatic comparison with the other hosts, or run mmm_control "
+                      "compare {}",
+                      self),
+        false};
 }
 
 } // namespace

@@ -17,4 +17,8 @@ std::string filter_of_data(std::string_view name, std::string_view value);
 /// an applier can leave out rows without an error.
 std::string skipping_of_rows(std::string_view name, std::string_view value);
 
+/// The statement with which init_slave begins while ServerFacts::skips_missing_rows is true. It
+/// does nothing, but lets every host tell that state from a site's own slave_exec_mode=IDEMPOTENT.
+constexpr std::string_view refill_mark = "DO 'mmm-ha refills MEMORY tables'";
+
 } // namespace mmm::model

@@ -114,6 +114,9 @@ constexpr std::string_view for_comparison =
 constexpr std::array<std::string_view, 4> comparison_needs{
     "SELECT", "SHOW VIEW", "TRIGGER", "LOCK TABLES"};
 
+constexpr std::string_view for_memory_tables =
+    "refilling MEMORY tables after a restart; the cluster runs without it";
+
 /// Commits that wait for a replica keep their clients' connections. When these are all, the replica
 /// that would end the waiting must still get in.
 constexpr std::array<Need, 4> replication_needs{{
@@ -223,6 +226,7 @@ std::vector<Privilege> agent_privileges(const ServerSeries& series)
     for (const auto name : comparison_needs) {
         privileges.push_back({name, everything, for_comparison});
     }
+    privileges.append_range(refill_privileges());
     if (applies(filter_need, series)) {
         privileges.push_back(privilege_of(filter_need));
     }
@@ -276,6 +280,11 @@ std::vector<Privilege> comparison_privileges()
     return privileges;
 }
 
+std::vector<Privilege> refill_privileges()
+{
+    return {{"INSERT", everything, for_memory_tables}, {"DROP", everything, for_memory_tables}};
+}
+
 bool is_for_copies(const Privilege& privilege)
 {
     return privilege.name == for_copies;
@@ -287,7 +296,8 @@ missing_privileges(const ServerSeries& series, const std::vector<std::string>& g
     auto privileges = not_granted(agent_privileges(series), granted);
     std::erase_if(privileges, [](const Privilege& privilege) {
         return is_for_copies(privilege) || privilege.why == for_expiry ||
-               privilege.why == for_comparison || privilege.why == for_xa;
+               privilege.why == for_comparison || privilege.why == for_xa ||
+               privilege.why == for_memory_tables;
     });
     return privileges;
 }

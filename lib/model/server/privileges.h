@@ -54,6 +54,9 @@ not_granted(std::vector<Privilege> wanted, const std::vector<std::string>& grant
 /// What an account needs to see and compare all definitions and rows.
 std::vector<Privilege> comparison_privileges();
 
+/// What the agent's account needs to refill MEMORY tables.
+std::vector<Privilege> refill_privileges();
+
 /// True if only mmm_clone and mmm_backup need the privilege; the cluster runs without it.
 bool is_for_copies(const Privilege& privilege);
 

@@ -148,6 +148,9 @@ struct ServerFacts {
     ServerIdentity identity;
     bool read_only = true;
     bool offline_mode = false; ///< MySQL admits administrators, but no applications
+    /// True from a start until the MEMORY tables are refilled: the agent has set
+    /// slave_exec_mode=IDEMPOTENT, so that changes of the lost rows do not stop the applier.
+    bool skips_missing_rows = false;
     /// False on MySQL with gtid_mode=OFF, which has only binlog files and positions.
     bool uses_gtid = true;
     /// All executed transactions, whether local or replicated.

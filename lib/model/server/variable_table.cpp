@@ -73,7 +73,10 @@ bool is_mysql_server(const SeenVariable& seen)
 
 bool skips_rows(const SeenVariable& seen)
 {
-    return !skipping_of_rows(seen.name, seen.value).empty();
+    const bool is_for_refill = seen.name.ends_with("_exec_mode") &&
+                               (other_variable(seen, "init_slave").starts_with(refill_mark) ||
+                                other_variable(seen, "init_replica").starts_with(refill_mark));
+    return !is_for_refill && !skipping_of_rows(seen.name, seen.value).empty();
 }
 
 constexpr std::string_view set_on = "set {}=ON in my.cnf";

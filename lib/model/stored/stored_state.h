@@ -149,6 +149,7 @@ inline constexpr auto table = std::to_array<Value>({
      lasting,
      "the hosts that were fenced by their lease, and in which term",
      reported},
+    {"mysql-R.tables", lasting, "the MyISAM and Aria tables that a crash has put in doubt"},
     {"mysql-R.flaps", lasting, "when the host has left ONLINE, within `flap_duration`", reported},
     {"mysql-R.environment",
      lasting,

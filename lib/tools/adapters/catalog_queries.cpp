@@ -6,9 +6,11 @@
 #include "lib/base/text.h"
 #include "lib/model/server/privileges.h"
 #include "lib/model/server/server_version.h"
+#include "lib/tools/model/compare/exact_rows.h"
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace mmm::db {
 namespace {
@@ -144,12 +146,18 @@ constexpr std::array part_queries{
 
 class CatalogReader {
 public:
-    CatalogReader(Connection& connection, const std::string& schema)
+    CatalogReader(
+        Connection& connection, const std::string& schema, const std::vector<std::string>& tables)
         : connection_(connection)
         , schema_(schema)
         , series_(
               model::series_of_version(connection.server_version()).value_or(model::ServerSeries{}))
     {
+        for (const auto& table : tables) {
+            only_tables_ +=
+                cat(only_tables_.empty() ? " AND TABLE_NAME IN (" : ",", connection.quoted(table));
+        }
+        only_tables_ += tables.empty() ? "" : ")";
     }
 
     Result<model::Catalog> read() &&
@@ -173,6 +181,7 @@ private:
                 " FROM information_schema.",
                 from.substr(0, at),
                 connection_.quoted(schema_),
+                only_tables_,
                 from.substr(at + 1)));
     }
 
@@ -191,7 +200,8 @@ private:
             is_mariadb() ? Servers::mariadb
                          : (series_.has(model::Capability::data_dictionary) ? Servers::mysql_8
                                                                             : Servers::all);
-        if (query.servers != Servers::all && query.servers != servers) {
+        if ((query.servers != Servers::all && query.servers != servers) ||
+            (!only_tables_.empty() && query.kind != "'table'")) {
             return {};
         }
         const auto rows = select(
@@ -340,6 +350,7 @@ private:
     Connection& connection_;
     const std::string& schema_;
     model::ServerSeries series_;
+    std::string only_tables_; ///< a condition; empty for the whole schema
     model::Catalog catalog_;
     std::map<model::TableName, std::string> row_ends_; ///< the column, of each versioned table
 };
@@ -362,11 +373,40 @@ model::TableColumn column_in(const Rows& rows, std::size_t row)
         .full_type = model::comparable_type(rows.text(row, "whole"))};
 }
 
-Result<model::Catalog> read_catalog(Connection& connection, const std::string& schema)
+Result<model::Catalog> read_catalog(
+    Connection& connection, const std::string& schema, const std::vector<std::string>& tables)
 {
-    auto catalog = CatalogReader(connection, schema).read();
+    auto catalog = CatalogReader(connection, schema, tables).read();
     return catalog ? std::move(catalog)
                    : std::move(catalog).error().during(cat("reading the definitions of ", schema));
+}
+
+Result<> for_each_insert(
+    Connection& connection,
+    const model::StoredTable& table,
+    const std::function<Result<>(std::string)>& take)
+{
+    constexpr std::size_t statement_size = 1U << 20U;
+    const auto columns = model::stored_columns(table);
+    std::vector<std::string> names;
+    names.reserve(columns.size());
+    for (const auto& column : columns) {
+        names.push_back(model::sql_name(column.name));
+    }
+    const auto beginning =
+        cat("INSERT INTO ", model::sql_name(table.name), " (", join(names, ","), ") VALUES ");
+    std::string statement;
+    const auto flush = [&] {
+        return statement.empty() ? Result<>() : take(std::exchange(statement, {}));
+    };
+    RETURN_IF_ERROR(connection.for_each_row(
+        cat("SELECT ", model::exact_values(columns), " FROM ", model::all_rows_of(table)),
+        [&](const Rows::Row& row) {
+            statement += statement.empty() ? beginning : ",";
+            model::append_exact_row(statement, columns, row);
+            return statement.size() < statement_size ? Result<>() : flush();
+        }));
+    return flush();
 }
 
 bool has_json_sizes(Connection& connection)

@@ -4,16 +4,13 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/format.h"
 #include "lib/db/grants.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/observe.h"
 #include "lib/tools/model/compare/exact_rows.h"
 #include "lib/tools/model/copies/work_progress.h"
-
-#include <sys/socket.h>
-
-#include <future>
 
 namespace mmm::control {
 namespace {
@@ -30,7 +27,7 @@ Result<db::Connection> open_session(
     auto session = db::Connection::open(endpoint, account, Deadline::after(answer_limit));
     RETURN_IF_ERROR(session);
     RETURN_IF_ERROR(session->execute(cat(model::exact_session, ", innodb_lock_wait_timeout = 1")));
-    RETURN_IF_ERROR(session->execute(std::string(patient_session)));
+    RETURN_IF_ERROR(session->execute("SET SESSION lock_wait_timeout = 30, wait_timeout = 28800"));
     // At a lower level no lock keeps a missing row from being inserted.
     RETURN_IF_ERROR(session->execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
     return session;
@@ -50,12 +47,29 @@ std::optional<std::uint64_t> backlog_of(ComparedServer& reference, ComparedServe
     return std::nullopt;
 }
 
+/// Nothing is written without a writer, so both have the same transactions for good.
+Result<bool> has_same_transactions(const model::ServerFacts& reference, ComparedServer& host)
+{
+    const auto own = host.replication->read_facts();
+    RETURN_IF_ERROR(own);
+    if (!reference.read_only || !own->read_only) {
+        return Error{Errc::refused, "the cluster has a writer now; compare again"};
+    }
+    const auto wanted = reference.executed.of_writers();
+    const bool is_level = own->executed.covers(wanted) && wanted.covers(own->executed.of_writers());
+    if (reference.uses_gtid && !is_level) {
+        return Error{
+            Errc::refused, formatted("{} has not applied the same transactions yet", host.name)};
+    }
+    return true;
+}
+
+} // namespace
+
 Error interruption()
 {
     return {Errc::refused, "the comparison was interrupted"};
 }
-
-} // namespace
 
 Result<ComparedServer> open_compared_server(
     const mysql::Settings& settings, const std::string& name, const db::Account& account)
@@ -77,38 +91,19 @@ Result<ComparedServer> open_compared_server(
         name, *std::move(rows), *std::move(replication), std::move(missing), encrypted, account};
 }
 
-Result<db::Rows>
-query_at_length(ComparedServer& server, const std::string& sql, const CompareMonitor& monitor)
+Result<db::Connection> open_reader(const ComparedServer& server)
 {
     constexpr std::chrono::hours longest_read{240};
-    auto session = open_session(server.endpoint, server.account, longest_read);
-    RETURN_IF_ERROR(session);
-    const auto id = session->id();
-    const int socket = session->socket();
-    auto answer = std::async(std::launch::async, [&] { return session->query(sql); });
-    // The answer may be on its way when the statement has ended.
-    auto patience = Deadline::after(status_answer_limit);
-    while (answer.wait_for(std::chrono::seconds(1)) != std::future_status::ready) {
-        const auto running = server.rows.query(cat(
-            "SELECT 1 FROM information_schema.PROCESSLIST WHERE COMMAND = 'Query' AND ID = ", id));
-        if (running && !running->empty()) {
-            patience = Deadline::after(status_answer_limit);
-        }
-        if (!running || patience.passed() || monitor.is_interrupted()) {
-            static_cast<void>(server.rows.execute(cat("KILL ", id)));
-            ::shutdown(socket, SHUT_RDWR);
-            RETURN_IF_ERROR(running);
-            return patience.passed() ? Error{Errc::timeout, "the answer to a statement was lost"}
-                                     : interruption();
-        }
-    }
-    return answer.get();
+    return open_session(server.endpoint, server.account, longest_read);
 }
 
 Result<bool> wait_for_replica(ComparedServer& reference, ComparedServer& host, Deadline deadline)
 {
     const auto goal = reference.replication->read_facts();
     RETURN_IF_ERROR(goal);
+    if (reference.is_at_rest) {
+        return has_same_transactions(*goal, host);
+    }
     if (goal->read_only && !model::is_outside(reference.name)) {
         return Error{Errc::refused, cat(reference.name, " is no longer the writer; compare again")};
     }

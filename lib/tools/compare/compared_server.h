@@ -11,14 +11,11 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace mmm::control {
-
-/// For a session that holds no lock.
-constexpr std::string_view patient_session =
-    "SET SESSION lock_wait_timeout = 30, wait_timeout = 28800";
 
 struct ComparedServer {
     std::string name;
@@ -30,12 +27,21 @@ struct ComparedServer {
     db::Account account;
     /// A quarantined host, which is compared as it is.
     bool is_apart = false;
+    /// A read-only reference, in a cluster without a writer.
+    bool is_at_rest = false;
+    /// Its start has emptied its MEMORY tables.
+    bool lacks_memory_rows = false;
+    /// The session of read_gently(), once that has been called.
+    std::optional<db::Connection> reader = std::nullopt;
 };
 
 /// Reads rows with `account`, and the state of replication with the agent's account.
 /// Errors: those of a login.
 Result<ComparedServer> open_compared_server(
     const mysql::Settings& settings, const std::string& name, const db::Account& account);
+
+/// Opens another session like `rows`. Its statements have no time limit.
+Result<db::Connection> open_reader(const ComparedServer& server);
 
 /// Waits until `host` has applied all that `reference` has now. False at the deadline.
 /// Errors: those of a query; refused if the host does not replicate, or the writer has moved.
@@ -48,12 +54,15 @@ struct CompareMonitor {
     std::function<bool()> is_interrupted;
     /// True if the servers shall rest for twice as long as each chunk of rows has taken.
     bool is_gentle = false;
+    /// True if a host that lacks the rows of its MEMORY tables gets them from the reference.
+    bool refills = false;
+    /// Returns a replica whose data is not in doubt, or null. It stands in for the reference when a
+    /// table cannot be read there without blocking clients.
+    std::function<ComparedServer*()> find_stand_in = [] { return nullptr; };
 };
 
-/// Runs a statement that reads a whole table, in a session of its own, for as long as the server
-/// says that it works on it. Errors: those of a query; refused after Ctrl-C.
-Result<db::Rows>
-query_at_length(ComparedServer& server, const std::string& sql, const CompareMonitor& monitor);
+/// The error after Ctrl-C.
+Error interruption();
 
 /// wait_for_replica(), for as long as the host gains on the reference. Errors: as above; timeout;
 /// refused after Ctrl-C.

@@ -54,17 +54,21 @@ public:
                 give_up(host, theirs.error());
             }
         }
+        const auto doubted = list_tables_in_doubt();
+        RETURN_IF_ERROR(doubted);
         for (const auto& schema : schemas) {
-            if (is_wanted(schema)) {
+            if (is_wanted(schema) && in_doubt_.are_all) {
                 estimate_rows(schema);
             }
         }
         for (const auto& schema : schemas) {
-            if (is_wanted(schema)) {
-                compare_schema(schema);
-            } else {
+            if (!is_wanted(schema)) {
                 std::ranges::for_each(
                     hosts_, [](ComparedHost& host) { host.found.covers_crash = false; });
+            } else if (!patterns_.empty() || in_doubt_.has_definitions_of(schema)) {
+                compare_schema(schema, {});
+            } else if (doubted->contains(schema)) {
+                compare_schema(schema, doubted->at(schema));
             }
         }
         if (!unused_patterns_.empty() && std::ranges::none_of(hosts_, &ComparedHost::has_ended)) {
@@ -83,6 +87,30 @@ private:
         return patterns_.empty() || std::ranges::any_of(patterns_, [&](const std::string& pattern) {
                    return cat(pattern, ".").starts_with(cat(schema, "."));
                });
+    }
+
+    /// By schema. This opens no table, so it is quick with many thousands of them.
+    Result<std::map<std::string, std::vector<std::string>>> list_tables_in_doubt()
+    {
+        std::map<std::string, std::vector<std::string>> doubted;
+        if (in_doubt_.are_all) {
+            return doubted;
+        }
+        RETURN_IF_ERROR(reference_.rows.for_each_row(
+            "SELECT TABLE_SCHEMA, TABLE_NAME, ENGINE, TABLE_TYPE FROM information_schema.TABLES"
+            " WHERE TABLE_SCHEMA NOT IN ('information_schema', 'performance_schema', 'mysql', "
+            "'sys')",
+            [&](const db::Rows::Row& row) {
+                const model::StoredTable table{
+                    .name = {row.at(0).value_or(""), row.at(1).value_or("")},
+                    .engine = row.at(2).value_or(""),
+                    .is_sequence = row.at(3) == "SEQUENCE"};
+                if (in_doubt_.has(table)) {
+                    doubted[table.name.schema].push_back(table.name.name);
+                }
+                return Result<>();
+            }));
+        return doubted;
     }
 
     /// Only for the lines of progress, which can do without.
@@ -122,10 +150,11 @@ private:
         return model::is_selected(patterns_, object.name);
     }
 
-    void compare_schema(const std::string& schema)
+    /// `only` names some tables, or is empty for the whole schema.
+    void compare_schema(const std::string& schema, const std::vector<std::string>& only)
     {
         monitor_.tell(cat(schema, ": definitions"));
-        const auto catalog = db::read_catalog(reference_.rows, schema);
+        const auto catalog = db::read_catalog(reference_.rows, schema, only);
         // For each table, the hosts that have the same columns.
         std::map<model::TableName, std::vector<ComparedHost*>> readers;
         for (auto& host : hosts_) {
@@ -133,7 +162,7 @@ private:
                 continue;
             }
             const auto tables =
-                catalog ? compare_catalogs(host, schema, *catalog) : catalog.error();
+                catalog ? compare_catalogs(host, schema, only, *catalog) : catalog.error();
             if (!tables) {
                 give_up(host, tables.error());
             }
@@ -150,15 +179,18 @@ private:
 
     /// A definition counts as different if the reference had the same one before the host caught
     /// up and afterwards. Returns the tables whose rows can be compared.
-    Result<std::vector<model::TableName>>
-    compare_catalogs(ComparedHost& host, const std::string& schema, const model::Catalog& wanted)
+    Result<std::vector<model::TableName>> compare_catalogs(
+        ComparedHost& host,
+        const std::string& schema,
+        const std::vector<std::string>& only,
+        const model::Catalog& wanted)
     {
         RETURN_IF_ERROR(let_catch_up(reference_, host.server, monitor_));
-        const auto own = db::read_catalog(host.server.rows, schema);
+        const auto own = db::read_catalog(host.server.rows, schema, only);
         RETURN_IF_ERROR(own);
         const auto differences = model::compare_definitions(wanted, *own, has_same_version(host));
         const auto again =
-            differences.empty() ? Result(wanted) : db::read_catalog(reference_.rows, schema);
+            differences.empty() ? Result(wanted) : db::read_catalog(reference_.rows, schema, only);
         RETURN_IF_ERROR(again);
         const auto changed = model::compare_definitions(wanted, *again, true);
 
@@ -239,7 +271,7 @@ private:
         std::vector<TableOutcome> outcomes;
         for (auto* host : hosts) {
             if (!host->has_ended && monitor_.is_interrupted()) {
-                give_up(*host, Error{Errc::refused, "the comparison was interrupted"});
+                give_up(*host, interruption());
             }
         }
         std::erase_if(hosts, [](const ComparedHost* host) { return host->has_ended; });
@@ -279,7 +311,8 @@ private:
             outcome.omission = "its history has transaction ids, which are each server's own";
         }
         if (!outcome.runs.empty() || !outcome.difference.empty()) {
-            found.differences.push_back({object, outcome.difference, std::move(outcome.runs)});
+            found.differences.push_back(
+                {object, outcome.difference, std::move(outcome.runs), outcome.has_fewer_rows});
         }
         if (!outcome.omission.empty()) {
             found.omissions.push_back({object, outcome.omission});

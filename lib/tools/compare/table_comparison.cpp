@@ -7,9 +7,10 @@
 #include "lib/base/in_parallel.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
+#include "lib/tools/compare/gentle_read.h"
+#include "lib/tools/compare/memory_refill.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <map>
 
@@ -22,10 +23,9 @@ using model::RowKey;
 /// A range of so many rows is compared row by row.
 constexpr std::uint64_t listed_rows = 1000;
 constexpr std::uint64_t most_chunk_rows = 500000;
-constexpr std::int64_t chunk_time_ms = 500;
+constexpr std::int64_t chunk_time_ms = 250;
 constexpr std::uint64_t most_differing_rows = 10000;
-/// For so long a lock may hold up the reference's clients.
-constexpr std::chrono::milliseconds longest_lock{1000};
+constexpr std::uint64_t least_chunk_rows = 100;
 
 struct RangeSum {
     std::uint64_t rows = 0;
@@ -67,7 +67,16 @@ public:
                 return;
             }
             tell_rows(done);
-            if (const auto compared = compare_chunk(range, chunk_rows, open); !compared) {
+            if (table_.key.empty() || table_.engine == "MEMORY") {
+                compare_in_one_piece(open);
+                return;
+            }
+            auto compared = compare_chunk(range, chunk_rows, open);
+            while (has_blocked_clients(compared) && chunk_rows > least_chunk_rows) {
+                chunk_rows = std::max(chunk_rows / 8, least_chunk_rows);
+                compared = compare_chunk(range, chunk_rows, open);
+            }
+            if (!compared) {
                 std::ranges::for_each(
                     open, [&](TableOutcome* outcome) { fail(*outcome, compared.error()); });
                 return;
@@ -82,7 +91,7 @@ public:
             const auto fitting =
                 chunk_rows * chunk_time_ms / static_cast<std::uint64_t>(chunk_took_ms_ + 1);
             chunk_rows =
-                std::clamp(fitting, listed_rows / 10, std::min(8 * chunk_rows, most_chunk_rows));
+                std::clamp(fitting, least_chunk_rows, std::min(8 * chunk_rows, most_chunk_rows));
         }
     }
 
@@ -92,10 +101,16 @@ private:
         return !outcome.end && outcome.omission.empty() && outcome.difference.empty();
     }
 
+    static bool has_blocked_clients(const auto& result)
+    {
+        return !result && result.error().code == Errc::conflict;
+    }
+
     /// An error of this one table leaves the other tables to be compared.
     static void fail(TableOutcome& outcome, const Error& error)
     {
-        if (error.code == Errc::query_failed || error.code == Errc::access_denied) {
+        if (error.code == Errc::query_failed || error.code == Errc::access_denied ||
+            error.code == Errc::conflict) {
             outcome.omission = error.message;
         } else {
             outcome.end = error;
@@ -109,24 +124,33 @@ private:
         return caught_up.has_value();
     }
 
+    [[nodiscard]] std::string
+    select_statement(const std::string& values, const std::string& rest) const
+    {
+        return cat("SELECT ", values, " FROM ", model::all_rows_of(table_), " WHERE ", rest);
+    }
+
     Result<db::Rows>
     select(ComparedServer& server, const std::string& values, const std::string& rest) const
     {
-        const auto sql =
-            cat("SELECT ", values, " FROM ", model::all_rows_of(table_), " WHERE ", rest);
-        // A table without a key is read in one statement, which may take hours.
-        auto rows = table_.key.empty() && !is_quick_ ? query_at_length(server, sql, monitor_)
-                                                     : server.rows.query(sql);
-        return rows ? std::move(rows) : std::move(rows).error().during(cat("on ", server.name));
+        return query_gently(server, table_, select_statement(values, rest), monitor_);
+    }
+
+    [[nodiscard]] std::string sum_statement(const std::string& condition) const
+    {
+        return select_statement(cat("COUNT(*) AS n, SUM(", checksum_, ") AS sum"), condition);
+    }
+
+    static Result<RangeSum> sum_in(const Result<db::Rows>& rows)
+    {
+        RETURN_IF_ERROR(rows);
+        return RangeSum{
+            parse_number<std::uint64_t>(rows->text(0, "n")).value_or(0), rows->text(0, "sum")};
     }
 
     Result<RangeSum> sum_of(ComparedServer& server, const std::string& condition) const
     {
-        const auto rows =
-            select(server, cat("COUNT(*) AS n, SUM(", checksum_, ") AS sum"), condition);
-        RETURN_IF_ERROR(rows);
-        return RangeSum{
-            parse_number<std::uint64_t>(rows->text(0, "n")).value_or(0), rows->text(0, "sum")};
+        return sum_in(query_gently(server, table_, sum_statement(condition), monitor_));
     }
 
     /// The key of the range's row number `count`; the range's own end if it has fewer rows.
@@ -164,8 +188,7 @@ private:
     compare_chunk(KeyRange& range, std::uint64_t count, const std::vector<TableOutcome*>& outcomes)
     {
         const auto began_ms = uptime_ms();
-        const auto end =
-            table_.key.empty() ? RowKey() : key_after(reference_, {range.after}, count);
+        const auto end = key_after(reference_, {range.after}, count);
         RETURN_IF_ERROR(end);
         range.up_to = *end;
         std::vector<ComparedServer*> servers{&reference_};
@@ -178,6 +201,11 @@ private:
         chunk_took_ms_ = uptime_ms() - began_ms;
         const auto& wanted = sums.front().second;
         RETURN_IF_ERROR(wanted);
+        for (const auto& [server, sum] : sums) {
+            if (has_blocked_clients(sum)) {
+                return sum.error();
+            }
+        }
         for (std::size_t i = 0; i < outcomes.size(); ++i) {
             auto& outcome = *outcomes[i];
             const auto& sum = sums[i + 1].second;
@@ -198,19 +226,6 @@ private:
         const auto count = std::max(wanted.rows, found.rows);
         if (wanted == found) {
             return {};
-        }
-        if (table_.engine == "MEMORY") {
-            is_quick_ = true;
-            const auto match = compare_locked(*outcome.host, "TRUE");
-            RETURN_IF_ERROR(match);
-            if (*match != Match::equal) {
-                outcome.omission =
-                    "its rows differ, but a MEMORY table is emptied whenever a server starts";
-            }
-            return {};
-        }
-        if (table_.key.empty()) {
-            return compare_whole_table(outcome);
         }
         if (count <= listed_rows) {
             return compare_rows(outcome, range);
@@ -282,9 +297,13 @@ private:
             // Once the table is known to differ, a row that nobody changes needs no lock.
             const bool is_plain =
                 seen->second == row.checksums && !(differing.empty() && outcome.runs.empty());
-            const auto match =
-                is_plain ? Match::differs
-                         : compare_locked(*outcome.host, model::row_condition(table_, row.key));
+            const auto match = is_plain ? Match::differs
+                                        : prove(
+                                              {reference_,
+                                               reference_,
+                                               *outcome.host,
+                                               table_,
+                                               model::row_condition(table_, row.key)});
             RETURN_IF_ERROR(match);
             if (*match == Match::unknown) {
                 outcome.omission =
@@ -320,93 +339,131 @@ private:
         return cat(
             "a client holds its lock, or ",
             host.name,
-            " lags by more than a second; compare again at a quieter time");
+            " lags too much; compare again at a quieter time");
     }
 
-    /// For a table without a key.
-    Result<> compare_whole_table(TableOutcome& outcome)
+    /// For a table that cannot be read in ranges.
+    void compare_in_one_piece(const std::vector<TableOutcome*>& outcomes)
     {
-        is_quick_ = 3 * chunk_took_ms_ < longest_lock.count();
-        const auto match =
-            is_quick_ ? compare_locked(*outcome.host, "TRUE") : compare_unlocked(*outcome.host);
+        std::vector<ComparedServer*> servers{&reference_};
+        for (const auto* outcome : outcomes) {
+            servers.push_back(outcome->host);
+        }
+        const auto sums =
+            ask_all(servers, [&](ComparedServer& server) { return sum_of(server, "TRUE"); });
+        const auto& wanted = sums.front().second;
+        for (std::size_t i = 0; i < outcomes.size(); ++i) {
+            auto& outcome = *outcomes[i];
+            const auto& found = sums[i + 1].second;
+            outcome.rows += found.value_or({}).rows;
+            outcome.has_fewer_rows = wanted && found && found->rows < wanted->rows;
+            // A lagging host may by chance have the rows that the reference has now, such as none.
+            const bool is_equal =
+                wanted && found && *wanted == *found && !lacks_rows(*outcome.host);
+            const auto& first = wanted ? found : wanted;
+            if (!first && !has_blocked_clients(first)) {
+                fail(outcome, first.error());
+            } else if (
+                const auto done = is_equal
+                                      ? Result<>()
+                                      : settle_whole_table(outcome, has_blocked_clients(wanted));
+                !done) {
+                fail(outcome, done.error());
+            }
+        }
+    }
+
+    [[nodiscard]] bool lacks_rows(const ComparedServer& server) const
+    {
+        return server.lacks_memory_rows && table_.engine == "MEMORY";
+    }
+
+    Result<> settle_whole_table(TableOutcome& outcome, bool is_reference_busy)
+    {
+        auto& host = *outcome.host;
+        const auto stand_in = [&] {
+            auto* found = monitor_.find_stand_in();
+            return found == nullptr || found->name == host.name ? nullptr : found;
+        };
+        auto* source = is_reference_busy ? stand_in() : nullptr;
+        auto match =
+            compare_or_refill({reference_, source != nullptr ? *source : reference_, host, table_});
+        if (has_blocked_clients(match) && source == nullptr && stand_in() != nullptr) {
+            match = compare_or_refill({reference_, *stand_in(), host, table_});
+        }
         RETURN_IF_ERROR(match);
-        if (*match == Match::differs) {
+        if (*match == Match::unknown) {
+            outcome.omission =
+                cat("its checksums differ while clients write, and ", too_busy(host));
+        } else if (*match == Match::differs && (lacks_rows(host) || lacks_rows(reference_))) {
+            outcome.omission =
+                "its rows differ, but a MEMORY table is emptied whenever a server starts";
+        } else if (*match == Match::differs) {
             outcome.difference = "has other rows; it has no key by which they could be named";
-        } else if (*match == Match::unknown) {
-            outcome.omission = "it has no primary key, and its checksums differ while clients "
-                               "write; add a key, or compare while nobody writes";
         }
         return {};
     }
 
-    /// A difference counts only if the reference has committed nothing meanwhile.
-    Result<Match> compare_unlocked(ComparedServer& host)
+    Result<Match> compare_or_refill(const Alignment& what)
     {
-        const auto before = reference_.replication->read_facts();
-        RETURN_IF_ERROR(before);
-        RETURN_IF_ERROR(let_catch_up(reference_, host, monitor_));
-        const auto sums = ask_all(
-            {&reference_, &host}, [&](ComparedServer& server) { return sum_of(server, "TRUE"); });
-        RETURN_IF_ERROR(sums[0].second);
-        RETURN_IF_ERROR(sums[1].second);
-        const auto after = reference_.replication->read_facts();
-        RETURN_IF_ERROR(after);
-        if (*sums[0].second == *sums[1].second) {
-            return Match::equal;
+        if (!lacks_rows(what.host) || !monitor_.refills || what.host.is_apart) {
+            return prove(what);
         }
-        return before->binlog_place == after->binlog_place ? Match::differs : Match::unknown;
+        auto match = try_often([&] { return compare_aligned(what); });
+        if (!match || *match != Match::differs) {
+            return match; // tables that are equal need no privilege to write
+        }
+        return try_often([&]() -> Result<Match> {
+            const auto is_copied = refill_memory_table(what, monitor_);
+            RETURN_IF_ERROR(is_copied);
+            return *is_copied ? Match::equal : Match::unknown;
+        });
     }
 
-    /// The session has one lock at a time, and so causes no deadlock.
-    Result<Match> compare_locked(ComparedServer& host, const std::string& condition)
+    /// A difference takes a host out of service, so it has to show twice.
+    Result<Match> prove(const Alignment& what)
+    {
+        const auto compare = [&] { return try_often([&] { return compare_aligned(what); }); };
+        auto match = compare();
+        return match && *match == Match::differs ? compare() : match;
+    }
+
+    static Result<Match> try_often(const std::function<Result<Match>()>& attempt)
     {
         constexpr int most_tries = 5;
-        constexpr unsigned lock_wait_timeout = 1205;
-        constexpr unsigned deadlock = 1213;
-        const bool locks_row = table_.engine == "InnoDB" && !table_.key.empty();
-        auto& session = reference_.rows;
-        for (int tries = 0; tries < most_tries; ++tries) {
-            RETURN_IF_ERROR(let_catch_up(reference_, host, monitor_));
-            // If the replica or this program hangs, the server ends the session, and so the lock.
-            RETURN_IF_ERROR(session.execute("SET SESSION lock_wait_timeout = 1, wait_timeout = 3"));
-            const auto locked = session.execute(
-                locks_row ? "BEGIN" : cat("LOCK TABLES ", model::sql_name(table_.name), " READ"));
-            auto match = locked ? compare_while_locked(
-                                      host, cat(condition, locks_row ? " LOCK IN SHARE MODE" : ""))
-                                : locked.error();
-            const bool was_in_use = std::ranges::any_of(
-                std::array{session.last_error_number(), host.rows.last_error_number()},
-                [](unsigned number) { return number == lock_wait_timeout || number == deadlock; });
-            RETURN_IF_ERROR(session.execute(locks_row ? "ROLLBACK" : "UNLOCK TABLES"));
-            RETURN_IF_ERROR(session.execute(std::string(patient_session)));
-            if (match ? *match != Match::unknown : !was_in_use) {
-                return match;
-            }
+        constexpr std::chrono::milliseconds time_for_clients{300};
+        auto match = attempt();
+        for (int tries = 1; tries < most_tries && match && *match == Match::unknown; ++tries) {
+            pause_for(time_for_clients);
+            match = attempt();
         }
-        return Match::unknown;
+        return match;
     }
 
-    Result<Match> compare_while_locked(ComparedServer& host, const std::string& condition)
+    Result<Match> compare_aligned(const Alignment& what)
     {
-        // MySQL adds a transaction to its GTID set a moment after it has released the locks.
-        constexpr std::array pauses{std::chrono::milliseconds(0), std::chrono::milliseconds(50)};
-        const auto wanted = sum_of(reference_, condition);
-        RETURN_IF_ERROR(wanted);
-        const auto deadline = Deadline::after(longest_lock);
-        for (const auto pause : pauses) {
-            pause_for(pause);
-            const auto has_caught_up = wait_for_replica(reference_, host, deadline);
-            RETURN_IF_ERROR(has_caught_up);
-            if (!*has_caught_up) {
-                return Match::unknown;
-            }
-            const auto found = sum_of(host, condition);
-            RETURN_IF_ERROR(found);
-            if (*found == *wanted) {
-                return Match::equal;
-            }
+        auto aligned = align_sessions(what, monitor_);
+        RETURN_IF_ERROR(aligned);
+        if (!*aligned) {
+            return Match::unknown;
         }
-        return Match::differs;
+        const auto sql = sum_statement(what.rows.empty() ? "TRUE" : what.rows);
+        const auto sums =
+            ask_all({&what.source, &what.host}, [&](ComparedServer& server) -> Result<RangeSum> {
+                // Each lock ends with its own read.
+                auto session =
+                    std::move(&server == &what.host ? (*aligned)->host : (*aligned)->source);
+                Result<RangeSum> sum;
+                RETURN_IF_ERROR(read_gently(session, table_, monitor_, [&]() -> Result<> {
+                    sum = sum_in(session.connection.query(sql));
+                    RETURN_IF_ERROR(sum);
+                    return {};
+                }));
+                return sum;
+            });
+        RETURN_IF_ERROR(sums[0].second);
+        RETURN_IF_ERROR(sums[1].second);
+        return *sums[0].second == *sums[1].second ? Match::equal : Match::differs;
     }
 
     ComparedServer& reference_;
@@ -414,7 +471,6 @@ private:
     std::string checksum_;
     const CompareMonitor& monitor_;
     std::int64_t chunk_took_ms_ = 0;
-    bool is_quick_ = false; ///< a table without a key was read so fast that it may be locked
 };
 
 } // namespace

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Compares the rows of one table, while clients write. It writes nothing.
+// Compares the rows of one table, while clients write.
 //
 // All servers compute the checksum of a range of keys at the same time. A range with different
 // checksums is divided until single rows are left. Such a row may just be on its way to the
-// replica. So the row is locked on the reference, for a second at most, until the replica has
-// caught up. Only a row that still differs then is reported.
+// replica. So a difference is reported only if both sides were read at the same point of the binary
+// log (gentle_read.h).
 #pragma once
 
 #include "lib/base/result.h"
@@ -29,6 +29,7 @@ struct TableOutcome {
     /// Set if nothing more can be compared on this host.
     std::optional<Error> end = std::nullopt;
     std::uint64_t rows = 0;
+    bool has_fewer_rows = false; ///< DataDifference::has_fewer_rows
 };
 
 /// Fills in the outcomes, whose hosts all have the reference's columns. `tell_rows` gets the number

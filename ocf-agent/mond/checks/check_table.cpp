@@ -29,6 +29,7 @@
 #include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/host/unsafe_tables.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 

@@ -10,6 +10,7 @@
 #include "ocf-agent/mysql/checks/check_runner.h"
 #include "ocf-agent/mysql/host/package_care.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/site_environment.h"
 
@@ -100,6 +101,9 @@ void run_monitor_checks(
     if (call.environment.promotable) {
         run_if_due(call, {{"daemon", {}, any, 10s, 1s}, [&](const ocf::Call&) {
                               return find_overdue_checks(resource);
+                          }});
+        run_if_due(call, {{"jobs", {}, any, 5s, 1s}, [&](const ocf::Call&) {
+                              return check_jobs(resource);
                           }});
     }
     reopen_socket_directory(settings);

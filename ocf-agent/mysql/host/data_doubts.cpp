@@ -2,20 +2,18 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/data_doubts.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/base/subprocess.h"
 #include "lib/base/text.h"
-#include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/binlog_archive.h"
+#include "lib/node/doubted_tables.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/host/last_ddl.h"
-#include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/host/unsafe_tables.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -26,13 +24,6 @@ namespace mmm::mysql {
 
 namespace {
 
-/// A large database takes days. The comparison ends by itself when a server goes away.
-constexpr std::chrono::hours longest_comparison{24 * 30};
-
-/// DDL or a lock can spoil a comparison. A short one is cheaper than minutes without the host.
-constexpr std::chrono::seconds time_for_tries{40};
-constexpr std::chrono::seconds between_tries{4};
-
 Result<std::string> read_own_mark(const ocf::Call& call, model::Stored what)
 {
     const auto text = cluster::PacemakerTools().read_permanent_attribute(
@@ -41,35 +32,6 @@ Result<std::string> read_own_mark(const ocf::Call& call, model::Stored what)
         call.deadline.within(tool_budget));
     RETURN_IF_ERROR(text);
     return with_swept_copy(call, what, *text);
-}
-
-/// The writer is cleared by a comparison of all other hosts with it.
-void run_comparison(const std::string& resource, const std::string& host, bool is_writer)
-{
-    const auto lock = lock_comparison(resource, Deadline::after({}));
-    if (!lock) {
-        return;
-    }
-    std::vector<std::string> command{MMM_CONTROL_PROGRAM, cat("@", resource), "compare", "--auto"};
-    if (!is_writer) {
-        command.push_back(host);
-    }
-    log::notice(cat("comparing the tables of ", host, " that are in doubt"));
-    const auto compare = [&] { return run_program(command, Deadline::after(longest_comparison)); };
-    const auto is_decided = [&](const Result<ProgramOutput>& ended) {
-        return !ended || ended->exit_status == 0 || read_agent_state(resource).difference.differs;
-    };
-    const auto ran = ask_until(Deadline::after(time_for_tries), between_tries, compare, is_decided);
-    if (ran) {
-        // Its other lines quote the keys of rows.
-        log::notice(cat("the comparison has ended with status ", ran->exit_status));
-    } else {
-        log::warning(cat(
-            "could not compare: ", ran.error().message, "; install the package with mmm_control"));
-    }
-    update_agent_state(resource, [](AgentState& state) {
-        state.comparisons = {state.comparisons.tries + 1, uptime_ms()};
-    });
 }
 
 } // namespace
@@ -84,19 +46,22 @@ Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings)
     if (!has_crashed || !environment.promotable) {
         return {};
     }
-    // The monitor reports a data directory that cannot be read.
+    const auto unclosed = find_unclosed_tables(settings.datadir);
     model::UncheckedTables crash{
-        .tables = find_tables_without_transactions(settings.datadir).value_or({}),
-        .was_unsynced = notes && notes->may_lack_commits(this_boot())};
-    crash.lost_power_at = has_lost_power && !crash.tables.empty() ? wall_clock() : 0;
+        .tables = {},
+        .was_unsynced = notes && notes->may_lack_commits(this_boot()),
+        .lost_power_at = has_lost_power && !unclosed.empty() ? wall_clock() : 0};
     if (const auto log = crashed_log_file(environment.resource)) {
         crash.altered = find_tables_of_last_ddl(settings.datadir, *log);
     }
-    return note_unchecked_tables(call, crash);
+    return note_unchecked_tables(call, crash, unclosed);
 }
 
-Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables found)
+Result<> note_unchecked_tables(
+    const ocf::Call& call, model::UncheckedTables found, const model::TableFileNames& unsafe)
 {
+    constexpr std::size_t most_named = 5;
+    found.tables = model::first_tables({unsafe.begin(), unsafe.end()}, most_named);
     if (found == model::UncheckedTables{}) {
         return {};
     }
@@ -104,8 +69,15 @@ Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables fou
     const auto text = read_own_mark(call, "crashed");
     RETURN_IF_ERROR(text);
     found.at = wall_clock();
-    const auto crash =
-        found.merged_with(model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{}));
+    const auto earlier = model::UncheckedTables::parse(*text).value_or(model::UncheckedTables{});
+    const auto crash = found.merged_with(earlier);
+    auto listed = earlier.tables.empty()
+                      ? model::TableFileNames()
+                      : read_doubted_tables(environment.resource, environment.node, earlier);
+    if (listed) {
+        listed->insert_range(unsafe);
+    }
+    log::failure(write_doubted_tables(environment.resource, environment.node, crash, listed));
     log::warning(cat(environment.node, ": ", model::describe_crash(crash)));
     RETURN_IF_ERROR(
         cluster::PacemakerTools().set_permanent_attribute(
@@ -115,7 +87,8 @@ Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables fou
             call.deadline.within(tool_budget)));
     // The configuration's file changes a moment later, and the host must not be ONLINE meanwhile.
     return change_agent_state(environment.resource, [&](AgentState& state) {
-        state.difference = {{}, state.difference.differs, model::describe_crash(crash)};
+        state.difference = {
+            {}, state.difference.differs, model::describe_crash(crash), !crash.emptied.empty()};
     });
 }
 
@@ -132,41 +105,12 @@ CachedDifference ask_for_difference(
         return known;
     }
     const auto comparison = model::LastComparison::parse(*compared);
+    const auto crash = model::UncheckedTables::parse(*crashed);
     return {
         configuration,
         comparison && comparison->result == model::DataResult::differs,
-        model::describe_doubt_of_data(comparison, model::UncheckedTables::parse(*crashed))};
-}
-
-void compare_if_in_doubt(
-    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts)
-{
-    const auto& resource = settings.resource;
-    const auto state = read_agent_state(resource);
-    if (state.difference.doubt.empty() || !model::needs_proof(settings.durability)) {
-        if (state.comparisons != OwnComparisons{}) {
-            update_agent_state(resource, [](AgentState& now) { now.comparisons = {}; });
-        }
-        return;
-    }
-    const bool is_ready = facts.read_only
-                              ? sees_writer(state.role, facts) && state.host.checks.all_ok()
-                              : call.environment.expects_promoted();
-    // A difference has just been found by a comparison, which need not be repeated at once.
-    if (state.difference.differs && state.comparisons.tries == 0) {
-        update_agent_state(resource, [](AgentState& now) { now.comparisons = {2, uptime_ms()}; });
-        return;
-    }
-    const std::chrono::milliseconds waited(uptime_ms() - state.comparisons.ended_at_ms);
-    if (is_ready && waited >= model::pause_before_comparison(state.comparisons.tries) &&
-        lock_comparison(resource, Deadline::after({}))) {
-        log::failure(run_in_background(
-            "mmm-compare",
-            {},
-            [resource, host = call.environment.node, is_writer = !facts.read_only] {
-                run_comparison(resource, host, is_writer);
-            }));
-    }
+        model::describe_doubt_of_data(comparison, crash),
+        crash && !crash->emptied.empty()};
 }
 
 Result<> note_reused_gtids(const ocf::Call& call, const std::vector<std::string>& hosts)

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "lib/model/host/data_standing.h"
-#include "lib/model/server/server_facts.h"
+#include "lib/model/server/table_files.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/settings.h"
 #include "ocf-agent/runtime/agent.h"
@@ -20,17 +20,14 @@ namespace mmm::mysql {
 /// Errors: those of Pacemaker's tools. The start of the server would remove the signs of the crash.
 Result<> note_unchecked_crash(const ocf::Call& call, const Settings& settings);
 
-/// Adds these doubts to that record, if there are any. Errors: those of Pacemaker's tools.
-Result<> note_unchecked_tables(const ocf::Call& call, model::UncheckedTables found);
+/// Adds these doubts to that record, if there are any. `unsafe` are the MyISAM and Aria tables
+/// among them. Errors: those of Pacemaker's tools.
+Result<> note_unchecked_tables(
+    const ocf::Call& call, model::UncheckedTables found, const model::TableFileNames& unsafe);
 
 /// Asks the cluster only if `configuration`, a configuration_stamp(), is not that of `known`.
 CachedDifference ask_for_difference(
     const ocf::Call& call, const CachedDifference& known, const std::string& configuration);
-
-/// For the monitor, with durability=lossless. While this host's data is in doubt, it runs the
-/// comparison that can clear the host in the background, with growing pauses between the tries.
-void compare_if_in_doubt(
-    const ocf::Call& call, const Settings& settings, const model::ServerFacts& facts);
 
 /// For the writer: records that it has reused GTIDs that these hosts have. The record lasts until a
 /// host gets new data, or "mmm_control compare" finds the host's data equal.

@@ -7,45 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/model/writer/writer_lease.h"
 
-#include <algorithm>
-#include <filesystem>
-
 namespace mmm::mysql {
-
-Result<std::vector<std::string>> find_tables_without_transactions(const std::string& datadir)
-{
-    namespace fs = std::filesystem;
-    constexpr std::size_t enough = 5;
-    std::vector<std::string> tables;
-    std::error_code failed;
-    for (fs::directory_iterator schema(datadir, failed);
-         !failed && schema != fs::directory_iterator();
-         schema.increment(failed)) {
-        const auto name = schema->path().filename().string();
-        if (name == "mysql" || name == "sys" || name.starts_with('.') || name.starts_with('#')) {
-            continue;
-        }
-        std::error_code no_schema; // a file, or a schema that has just been dropped
-        for (fs::directory_iterator file(schema->path(), no_schema);
-             !no_schema && file != fs::directory_iterator() && tables.size() <= enough;
-             file.increment(no_schema)) {
-            const auto& path = file->path();
-            if ((path.extension() == ".MYI" || path.extension() == ".MAI") &&
-                !path.stem().string().starts_with('#')) {
-                tables.push_back(cat(name, ".", path.stem().string()));
-            }
-        }
-    }
-    if (failed) {
-        return Error{
-            Errc::no_permission, cat("could not read \"", datadir, "\": ", failed.message())};
-    }
-    std::ranges::sort(tables);
-    if (tables.size() > enough) {
-        tables.back() = "further tables";
-    }
-    return tables;
-}
 
 Result<std::optional<model::Fault>> find_lease_fault(const Settings& settings, Deadline deadline)
 {

@@ -7,14 +7,8 @@
 #include "lib/node/settings.h"
 
 #include <optional>
-#include <string>
-#include <vector>
 
 namespace mmm::mysql {
-
-/// Returns "schema.table" for some MyISAM and Aria tables. Finds them by their files, because the
-/// agent's account may see no table. Errors: the directory cannot be read.
-Result<std::vector<std::string>> find_tables_without_transactions(const std::string& datadir);
 
 /// model::lease_against_token() with Corosync's current token time-out. Errors: Corosync does not
 /// report it.

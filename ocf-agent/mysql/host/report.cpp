@@ -269,6 +269,7 @@ void want_doubts(
     for (const auto& doubt : doubts) {
         if (!std::ranges::contains(before, doubt)) {
             const bool is_information = doubt.trouble == model::Trouble::remark ||
+                                        doubt.trouble == model::Trouble::job ||
                                         doubt.trouble == model::Trouble::applier_blocked;
             (is_information ? log::info : log::warning)(doubt.text());
         }

@@ -13,7 +13,8 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
-#include "ocf-agent/mysql/host/promise_watch.h"
+#include "ocf-agent/mysql/host/unsafe_tables.h"
+#include "ocf-agent/mysql/server/first_statements.h"
 
 #include <algorithm>
 
@@ -126,6 +127,22 @@ std::vector<std::string> find_unrecovered_tables(
     return model::first_tables(std::move(names), most_named);
 }
 
+/// True if a start may have emptied the MEMORY tables. Replication then skips changes of the lost
+/// rows, until a comparison has copied them from the writer.
+Result<bool> skip_lost_memory_rows(
+    const Settings& settings, db::Server& server, const model::VolatileTables& tables)
+{
+    if (tables.in_memory.empty()) {
+        return false;
+    }
+    // Rows show that the server was running before, unless the site's init_file has put them there.
+    if (!has_own_init_file(settings) && server.has_memory_rows().value_or(false)) {
+        return false;
+    }
+    RETURN_IF_ERROR(server.skip_missing_rows(true));
+    return true;
+}
+
 } // namespace
 
 Result<> check_started_tables(const ocf::Call& call, const Settings& settings, db::Server& server)
@@ -145,7 +162,15 @@ Result<> check_started_tables(const ocf::Call& call, const Settings& settings, d
     const auto crashed = files_since_crash(
         files_of(log->base), notes->data ? notes->data->log_file : "", facts->identity.server_id);
     model::UncheckedTables found;
-    found.emptied = model::first_tables(tables->in_memory, most_emptied_tables);
+    const auto has_lost_rows = skip_lost_memory_rows(settings, server, *tables);
+    RETURN_IF_ERROR(has_lost_rows);
+    if (*has_lost_rows) {
+        found.emptied = model::first_tables(tables->in_memory, most_emptied_tables);
+    }
+    const auto unsynced = notes->has_lost_power(this_boot())
+                              ? find_unsynced_tables(settings.datadir, files_of(log->base))
+                              : model::TableFileNames();
+    found.lost_power_at = unsynced.empty() ? 0 : wall_clock();
     found.has_sequences = tables->has_sequences && !crashed.empty();
     if (facts->family == model::ServerFamily::mariadb) {
         found.altered = find_unrecovered_tables(settings.datadir, crashed, tables->in_memory);
@@ -153,7 +178,7 @@ Result<> check_started_tables(const ocf::Call& call, const Settings& settings, d
     found.has_unknown_xa = !crashed.empty() &&
                            !model::version_has(facts->version, model::Capability::crash_safe_xa) &&
                            !finish_xa(call, settings, server, crashed);
-    RETURN_IF_ERROR(note_unchecked_tables(call, std::move(found)));
+    RETURN_IF_ERROR(note_unchecked_tables(call, std::move(found), unsynced));
     // Without syncs the log can have transactions that InnoDB has lost.
     return crashed.empty() || notes->may_lack_commits(this_boot())
                ? Result<>()

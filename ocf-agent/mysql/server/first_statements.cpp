@@ -81,6 +81,11 @@ Result<> write_for_server(const std::string& path, std::string_view text, const 
 
 } // namespace
 
+bool has_own_init_file(const Settings& settings)
+{
+    return !own_init_file(settings).empty();
+}
+
 std::vector<std::string> first_statements_arguments(const Settings& settings)
 {
     auto text = cat(closing_statement, first_statements);

@@ -18,4 +18,7 @@ namespace mmm::mysql {
 /// server starts anyway.
 std::vector<std::string> first_statements_arguments(const Settings& settings);
 
+/// True if the site's options name an init_file, which may fill MEMORY tables.
+bool has_own_init_file(const Settings& settings);
+
 } // namespace mmm::mysql

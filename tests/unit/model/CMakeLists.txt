@@ -7,7 +7,7 @@ mmm_unit_test(model_gtid_test
 mmm_unit_test(model_server_test
     SOURCES server/filters_test.cpp server/preflight_data_test.cpp server/preflight_test.cpp
         server/local_changes_test.cpp server/privileges_test.cpp server/server_text_test.cpp server/waiting_settings_test.cpp
-        server/server_version_test.cpp server/stop_hazard_test.cpp server/applier_settings_test.cpp server/cached_pages_test.cpp
+        server/server_version_test.cpp server/stop_hazard_test.cpp server/applier_settings_test.cpp server/cached_pages_test.cpp server/table_files_test.cpp
     ALONE server/error_log_test.cpp server/event_record_test.cpp server/version_rule_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_history_test
@@ -18,7 +18,7 @@ mmm_unit_test(model_host_test
         host/host_reason_test.cpp host/host_report_test.cpp host/host_state_property_test.cpp
         host/beforehand_test.cpp host/check_schedule_test.cpp host/operator_request_test.cpp host/unreached_server_test.cpp
         host/client_tries_test.cpp host/client_troubles_test.cpp host/replica_lag_test.cpp host/backlog_watch_test.cpp host/slow_work_test.cpp
-        host/data_standing_test.cpp host/known_backups_test.cpp host/reported_settings_test.cpp
+        host/data_standing_test.cpp host/known_backups_test.cpp host/reported_settings_test.cpp host/job_record_test.cpp
     ALONE host/host_state_test.cpp host/host_transitions_test.cpp host/host_verdict_test.cpp
         host/version_standing_test.cpp host/health_test.cpp
     LIBRARIES mmm_model)

@@ -4,12 +4,12 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 
 namespace mmm::model {
 namespace {
@@ -108,6 +108,14 @@ std::string comparison_verdict(const ComparisonReport& report)
     case DataResult::differs:
         break;
     }
+    if (report.is_among_peers) {
+        return formatted(
+            "ERROR: The data of {} differs from {}. There is no writer, so either side may be "
+            "right.\nNext: look at these rows on both servers; mmm_control why shows how to "
+            "promote the better host",
+            hosts,
+            report.reference);
+    }
     if (names.size() > 1 && std::ranges::all_of(report.hosts, &HostComparison::has_stopped)) {
         return cat(
             "ERROR: The data of ",
@@ -171,6 +179,19 @@ Json host_comparison_json(const HostComparison& host)
          {"not_compared", Json::array(host.omissions, omission_json)}});
 }
 
+/// True if the host has nothing that the reference lacks, apart from tables that it cannot read.
+bool is_only_worse(const HostComparison& host)
+{
+    const auto only_lacks = [](const DataDifference& difference) {
+        const auto is_missing = [](const RowRun& run) { return run.fault == RowFault::missing; };
+        return difference.runs.empty() ? difference.has_fewer_rows
+                                       : std::ranges::all_of(difference.runs, is_missing);
+    };
+    return std::ranges::all_of(host.differences, only_lacks) &&
+           std::ranges::all_of(
+               host.omissions, [](const Omission& each) { return each.object.has_value(); });
+}
+
 } // namespace
 
 DataResult HostComparison::result() const
@@ -222,14 +243,18 @@ std::string comparison_json(const ComparisonReport& report)
 }
 
 void TablesInDoubt::add(
-    const std::optional<LastComparison>& comparison, const std::optional<UncheckedTables>& crash)
+    const std::optional<LastComparison>& comparison,
+    const std::optional<UncheckedTables>& crash,
+    const std::optional<TableFileNames>& list)
 {
     if (crash) {
-        are_those_without_transactions = are_those_without_transactions || crash->is_of_crash();
+        are_those_without_transactions =
+            are_those_without_transactions || (!crash->tables.empty() && !list);
+        listed.insert_range(list.value_or(TableFileNames()));
         are_sequences = are_sequences || crash->has_sequences;
         are_those_in_memory = are_those_in_memory || !crash->emptied.empty();
         is_xa = is_xa || crash->has_unknown_xa;
-        altered.append_range(crash->altered);
+        altered.insert_range(crash->altered);
         are_all = are_all || crash->was_unsynced;
     }
     if (comparison && comparison->result == DataResult::differs) {
@@ -249,17 +274,38 @@ bool TablesInDoubt::has(const StoredTable& table) const
            contains(named, SchemaObject{table.name}.to_text());
 }
 
+bool TablesInDoubt::has_definitions_of(const std::string& schema) const
+{
+    const auto prefix = table_file_named(schema, "").value_or("");
+    return are_all || !named.empty() || std::ranges::any_of(altered, [&](const std::string& file) {
+               return file == further_tables || cat(file, ".").starts_with(prefix) ||
+                      cat(file, ".").starts_with(cat(schema, "."));
+           });
+}
+
 bool TablesInDoubt::is_of_crash(const StoredTable& table) const
 {
-    const auto name = SchemaObject{table.name}.to_text();
-    const bool is_plain = std::ranges::all_of(
-        name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == '.'; });
-    // A file's name has codes such as "@002d" for all other characters.
-    const bool was_altered = std::ranges::any_of(altered, [&](const std::string& file) {
-        return file == name || file == further_tables || (!is_plain && file.contains('@'));
-    });
-    return was_altered || (are_those_without_transactions && table.lacks_transactions()) ||
+    const auto& [schema, name] = table.name;
+    // The binary log gives the names as they are, and the data directory in its own spelling.
+    const bool was_altered = altered.contains(further_tables) ||
+                             altered.contains(cat(schema, ".", name)) ||
+                             may_have_table(altered, schema, name);
+    const bool is_unsafe = are_those_without_transactions || may_have_table(listed, schema, name);
+    return was_altered || (is_unsafe && table.lacks_transactions()) ||
            (are_sequences && table.is_sequence);
+}
+
+std::vector<HostComparison> agreeing_peers(const std::vector<HostComparison>& peers)
+{
+    std::vector<HostComparison> agreeing;
+    for (const auto& peer : peers) {
+        if (peer.covers_crash && peer.differences.empty()) {
+            agreeing.push_back(peer);
+        } else if (!peer.is_in_doubt || !(peer.has_stopped || is_only_worse(peer))) {
+            return {};
+        }
+    }
+    return agreeing;
 }
 
 SchemaObject prepared_xa_object()

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/model/host/data_standing.h"
+#include "lib/model/server/table_files.h"
 #include "lib/tools/model/compare/row_differences.h"
 
 #include <cstdint>
@@ -19,6 +20,7 @@ struct DataDifference {
     SchemaObject object;
     std::string what = {}; ///< a phrase; may be empty if there are runs
     std::vector<RowRun> runs = {};
+    bool has_fewer_rows = false; ///< the host, in a table without a key
 };
 
 /// Something that was not compared.
@@ -41,6 +43,7 @@ struct HostComparison {
     /// False if something was left out that a crash has put in doubt.
     bool covers_crash = true;
     bool covers_memory = true; ///< false unless all MEMORY tables were found equal
+    bool is_in_doubt = false;  ///< before the comparison
 
     [[nodiscard]] DataResult result() const;
 };
@@ -55,6 +58,8 @@ struct ComparisonReport {
     std::vector<std::string> warnings = {}; ///< about recording the result
     /// False if the tables that are in doubt on the reference were not asked for.
     bool covers_reference = true;
+    /// The cluster has no writer, so nothing shows which side of a difference is right.
+    bool is_among_peers = false;
 
     /// The worst of the hosts' results.
     [[nodiscard]] DataResult result() const;
@@ -70,13 +75,18 @@ struct TablesInDoubt {
     std::vector<std::string> named = {}; ///< SchemaObject::to_text()
     bool are_sequences = false;
     bool are_those_in_memory = false;
-    bool is_xa = false;                    ///< the prepared XA transactions are in doubt
-    std::vector<std::string> altered = {}; ///< UncheckedTables::altered
+    bool is_xa = false;          ///< the prepared XA transactions are in doubt
+    TableFileNames altered = {}; ///< UncheckedTables::altered
+    TableFileNames listed = {};  ///< MyISAM and Aria tables, unless all of those are in doubt
 
-    /// Adds what is on record about one host.
+    /// Adds what is on record about one host. `list` has all of UncheckedTables::tables.
     void
     add(const std::optional<LastComparison>& comparison,
-        const std::optional<UncheckedTables>& crash);
+        const std::optional<UncheckedTables>& crash,
+        const std::optional<TableFileNames>& list = std::nullopt);
+
+    /// False if it is enough to compare the definitions of the tables in doubt.
+    [[nodiscard]] bool has_definitions_of(const std::string& schema) const;
 
     [[nodiscard]] bool has(const StoredTable& table) const;
 
@@ -93,6 +103,11 @@ std::optional<UncheckedTables> doubts_after_comparison(
     const UncheckedTables& before,
     const ComparisonReport& report,
     const std::vector<HostComparison>& found);
+
+/// Without a writer, a host's tables are cleared if another host has the same rows, and no host may
+/// have better ones. Only a host that is in doubt itself can be outvoted, and only if it lacks rows
+/// or is broken. Returns the hosts that agree; empty if they are not enough.
+std::vector<HostComparison> agreeing_peers(const std::vector<HostComparison>& peers);
 
 std::string comparison_text(const ComparisonReport& report);
 std::string comparison_json(const ComparisonReport& report);

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/server/waiting_settings.h"
 #include "lib/model/stored/stored_state.h"
@@ -389,11 +390,12 @@ std::optional<std::string> obstacle_in_memory(const ServerMemory& memory, const 
                 : "");
     }
     if (!memory.memory_tables.empty()) {
-        return cat(
-            "a restart would empty its MEMORY tables (",
-            join(first_tables(memory.memory_tables, most_named), ", "),
-            "), and the host would differ from the others. On the writer make them InnoDB tables, "
-            "or TRUNCATE them. If your init_file fills them again, add --empty-memory-tables");
+        return formatted(
+            "a restart would empty its MEMORY tables ({}), and they cannot be refilled: they have "
+            "an INSERT trigger, or the agent's account lacks INSERT and DROP (mmm_config apply "
+            "grants them). TRUNCATE them on the writer, or convert them to InnoDB. If your "
+            "init_file fills them, add --empty-memory-tables",
+            join(first_tables(memory.memory_tables, most_named), ", "));
     }
     return std::nullopt;
 }

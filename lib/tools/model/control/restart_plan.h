@@ -71,7 +71,7 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
 struct ServerMemory {
     /// Of the writer's sessions that log statements, not rows.
     std::uint64_t temporary_tables = 0;
-    std::vector<std::string> memory_tables = {}; ///< those that have rows
+    std::vector<std::string> memory_tables = {}; ///< those that have rows, and cannot be refilled
 };
 
 /// Why replication could not go on after a restart, with the next step.

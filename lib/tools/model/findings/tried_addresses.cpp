@@ -209,7 +209,7 @@ void add_troubles_of_other_addresses(Review& at)
 void add_remarks(Review& at, const Host& host)
 {
     for (const auto& doubt : host.doubts) {
-        if (doubt.trouble == Trouble::remark && host.running) {
+        if ((doubt.trouble == Trouble::remark || doubt.trouble == Trouble::job) && host.running) {
             auto& found = at.inform({host.name, doubt.cause, doubt.next});
             if (is_of_server(cause_of_error(doubt.error))) {
                 found.error = error_at(at, doubt.about, doubt.error, {host.name});

@@ -76,14 +76,5 @@ TEST(ADoubtOfData, IsTheDifferenceIfOneWasFound)
     EXPECT_EQ(describe_doubt_of_data(comparison, {}), "");
 }
 
-TEST(Comparisons, ThatLeaveADoubtGetRarerUntilTheyAreDaily)
-{
-    EXPECT_EQ(pause_before_comparison(0), std::chrono::seconds(0));
-    for (unsigned tries = 1; tries <= 5; ++tries) {
-        EXPECT_GT(pause_before_comparison(tries), pause_before_comparison(tries - 1));
-    }
-    EXPECT_EQ(pause_before_comparison(1000), std::chrono::hours(24));
-}
-
 } // namespace
 } // namespace mmm::model

@@ -64,23 +64,23 @@ TEST(TheAgent, NeedsWhatWasFoundByTrying)
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, REPLICATION_SLAVE_ADMIN, "
         "SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, SET_ANY_DEFINER, "
         "ALLOW_NONEXISTENT_DEFINER, XA_RECOVER_ADMIN, BACKUP_ADMIN, SELECT, SHOW VIEW, TRIGGER, "
-        "LOCK TABLES, "
+        "LOCK TABLES, INSERT, DROP, "
         "SELECT ON performance_schema.replication_applier_global_filters, SELECT ON mysql.user");
     EXPECT_EQ(
         names_of(agent_privileges(series("mysql-5.6"))),
         "REPLICATION CLIENT, REPLICATION SLAVE, PROCESS, RELOAD, EVENT, SUPER, SELECT, SHOW VIEW, "
-        "TRIGGER, LOCK TABLES");
+        "TRIGGER, LOCK TABLES, INSERT, DROP");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-10.11"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
         "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SUPER, SELECT, "
-        "SHOW VIEW, TRIGGER, LOCK TABLES, SELECT "
+        "SHOW VIEW, TRIGGER, LOCK TABLES, INSERT, DROP, SELECT "
         "ON mysql.global_priv");
     EXPECT_EQ(
         names_of(agent_privileges(series("mariadb-11.8"))),
         "BINLOG MONITOR, SLAVE MONITOR, PROCESS, RELOAD, EVENT, REPLICATION SLAVE ADMIN, "
         "REPLICATION MASTER ADMIN, READ_ONLY ADMIN, CONNECTION ADMIN, BINLOG ADMIN, SET USER, "
-        "BINLOG REPLAY, SUPER, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, SELECT ON "
+        "BINLOG REPLAY, SUPER, SELECT, SHOW VIEW, TRIGGER, LOCK TABLES, INSERT, DROP, SELECT ON "
         "mysql.global_priv");
 }
 
@@ -113,7 +113,7 @@ TEST(APrivilege, IsMissingWhenNothingGrantsIt)
     granted.emplace_back("SELECT ON performance_schema.*");
     EXPECT_EQ(names_of(missing_privileges(mysql, granted)), "");
     EXPECT_EQ(names_of(missing_privileges(mysql, {"ALL PRIVILEGES"})), "");
-    EXPECT_EQ(missing_privileges(mariadb, {}).size(), agent_privileges(mariadb).size() - 5);
+    EXPECT_EQ(missing_privileges(mariadb, {}).size(), agent_privileges(mariadb).size() - 7);
 }
 
 TEST(APrivilege, ThatOnlyCopiesNeedIsNotMissed)
@@ -149,7 +149,7 @@ TEST(Accounts, AreMadeByStatementsOfTheirSeries)
         "REPLICATION_SLAVE_ADMIN, SYSTEM_VARIABLES_ADMIN, CONNECTION_ADMIN, SYSTEM_USER, "
         "SET_ANY_DEFINER, ALLOW_NONEXISTENT_DEFINER, XA_RECOVER_ADMIN, BACKUP_ADMIN, SELECT, SHOW "
         "VIEW, TRIGGER, "
-        "LOCK TABLES ON *.* TO "
+        "LOCK TABLES, INSERT, DROP ON *.* TO "
         "'mmm_agent'@'localhost', "
         "'mmm_agent'@'192.168.0.%';\n"
         "GRANT SELECT ON mysql.user TO 'mmm_agent'@'localhost', 'mmm_agent'@'192.168.0.%';\n"

@@ -170,5 +170,17 @@ TEST(AComparisonOfSomeTables, DoesNotCountAsOneOfAll)
         std::nullopt);
 }
 
+TEST(WithoutAWriter, OnlyAHostInDoubtThatLacksRowsIsOutvoted)
+{
+    const HostComparison equal{.host = "M2"};
+    HostComparison other{.host = "slave1", .differences = {DataDifference{}}, .is_in_doubt = true};
+    EXPECT_EQ(agreeing_peers({equal, other}).size(), 0U);
+    other.differences.front().has_fewer_rows = true;
+    EXPECT_EQ(agreeing_peers({equal, other}).size(), 1U);
+    EXPECT_EQ(agreeing_peers({other}).size(), 0U);
+    other.is_in_doubt = false;
+    EXPECT_EQ(agreeing_peers({equal, other}).size(), 0U);
+}
+
 } // namespace
 } // namespace mmm::model
