@@ -15,6 +15,8 @@
 %if %{with own_toolchain}
 %global __cmake cmake
 %global __ctest ctest
+# The system's flags load the plugin annobin, which only the system's own GCC has.
+%undefine _annotated_build
 %endif
 
 Name:           mmm-ha
@@ -46,6 +48,7 @@ BuildRequires:  zlib-devel
 %if %{without own_toolchain}
 BuildRequires:  cmake >= 4.4
 BuildRequires:  gcc-c++ >= 16
+BuildRequires:  libstdc++-static
 %endif
 %if %{with check}
 BuildRequires:  gmock-devel >= 1.11

@@ -104,8 +104,14 @@ that everybody may read or write are refused.
 
 *plan*
 	Checks all hosts, and changes nothing. It shows what *host* would do on each, which server takes the writes, and what *apply*
-	would do with the others. It fails if anything is in the way, and names the remedy. It asks the other hosts by *ssh*(1), without
-	a password and with this host's cluster.conf, unless a _REPORT_ file has their reports.
+	would do with the others. It fails if anything is in the way, such as a closed port, and names the remedy. It asks the other
+	hosts by *ssh*(1), as root or as the user of *sudo*(8), unless a _REPORT_ file has their reports.
+
+	*--verbose*
+		Lists every step. *apply* has this option too.
+
+	*--try-ports*
+		Only tries the ports. *plan* runs this on all hosts at once.
 
 	*--this-host*
 		Prints only this host's report. It has no passwords.
@@ -159,7 +165,7 @@ that everybody may read or write are refused.
 		Defaults: 3306 and 3307 on HAProxy, and 8008 on the hosts.
 
 *diff*
-	Shows what would change in the running cluster: "+" for an addition, "-" for a removal, and "~" for a new value.
+	Shows what *apply* has left to do on the hosts, and in the running cluster: "+" for an addition, "-" for a removal, and "~" for a new value.
 	Lines with "stays:" name what is kept although the files lack it. Other parameters, the times of operations and other
 	resources are not compared.
 
@@ -170,7 +176,7 @@ that everybody may read or write are refused.
 *apply*
 	Makes all hosts and the cluster match /etc/mmm-ha/cluster.conf. If *ssh*(1) reaches all hosts that are up, it shows the plan
 	of all of them, asks once, copies the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
-	a host that has missed an earlier change. A cluster.conf with *include* or *this* is not copied to other hosts.
+	a host that has missed an earlier change, and while another *apply* runs. A cluster.conf with *include* or *this* is not copied to other hosts.
 
 	It then makes the changes that *diff* shows, in one transaction. For a parameter that the agent cannot reload, it first
 	restarts the servers one after the other, with one switchover. A cluster with three nodes and no fencing device, or with a watchdog, gets the device

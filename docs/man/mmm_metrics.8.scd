@@ -29,9 +29,9 @@ at 127.0.0.1:9867. Both are off until you enable them.
 	next run.
 
 *--listen* _ADDRESS:PORT_
-	Serves the metrics at _/metrics_, a read-only status page at _/_, and the data of that page at _/status.json_. The address
-	must be of the loopback interface, because no password is asked for; use an SSH tunnel from another computer. The page
-	must be opened as localhost or by a loopback address. The limits on connections and requests are those of *mmm_health*(8).
+	Serves the metrics at _/metrics_, a read-only status page at _/_, and the data of that page at _/status.json_. It asks for
+	no password, so use a loopback address, or let only Prometheus through the firewall. The page
+	must be opened as localhost or by an IP address. The limits on connections and requests are those of *mmm_health*(8).
 	A child process parses the requests; a seccomp filter keeps it from Pacemaker and from all files.
 
 *--max-age* _SECONDS_

@@ -29,6 +29,8 @@ public:
 
     [[nodiscard]] bool empty() const { return rows_.empty(); }
 
+    [[nodiscard]] const std::vector<std::string>& columns() const { return columns_; }
+
     [[nodiscard]] const Row& at(std::size_t row) const { return rows_.at(row); }
 
     /// Returns the value, or nullopt for SQL NULL and for a column or row that is missing.

@@ -50,7 +50,7 @@ mmm_library(mmm_setup
     setup/host_hand_over.cpp setup/interim_settings.cpp setup/server_in_use.cpp setup/server_survey.cpp setup/take_over_plan.cpp
     setup/account_look.cpp setup/member_accounts.cpp setup/server_certificate.cpp
     setup/brought_files.cpp setup/described_settings.cpp setup/host_survey.cpp setup/running_server.cpp setup/server_places.cpp setup/site_settings.cpp
-    setup/settings_files.cpp)
+    setup/settings_files.cpp setup/inherited_settings.cpp setup/needed_ports.cpp setup/file_commands.cpp setup/audit_warning.cpp)
 target_link_libraries(mmm_setup PUBLIC mmm_tool_adapters PRIVATE mmm_tls PkgConfig::CRYPT)
 
 mmm_library(mmm_observe observe/observer.cpp observe/snapshot_reader.cpp)

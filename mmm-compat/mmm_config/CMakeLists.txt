@@ -3,8 +3,9 @@ mmm_library(mmm_config_commands
     alert_setup.cpp apply.cpp config_command_line.cpp create_description.cpp fencing_devices.cpp host_changes.cpp make_cluster.cpp mmm_files.cpp
     new_description.cpp prepare_host.cpp prepare_third_vote.cpp privilege_table.cpp run_command.cpp time_out_look.cpp
     leave.cpp manual_steps.cpp wait_for_writes.cpp host_requests.cpp running_servers.cpp show_plan.cpp take_over_steps.cpp
-    all_hosts.cpp host_reports.cpp host_shell.cpp parameter_change.cpp whole_plan.cpp removed_host.cpp)
-target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_compare mmm_node mmm_setup PRIVATE mmm_tls)
+    all_hosts.cpp host_reports.cpp host_shell.cpp parameter_change.cpp whole_plan.cpp removed_host.cpp
+    apply_lock.cpp file_delivery.cpp port_trial.cpp writers_options.cpp)
+target_link_libraries(mmm_config_commands PUBLIC mmm_command mmm_compare mmm_node mmm_setup PRIVATE mmm_icmp mmm_tls)
 
 # The target mmm_config is the library of configuration files.
 mmm_program(mmm_config_program agent_preflight.cpp main.cpp)

@@ -9,6 +9,7 @@
 #include "lib/config/option_file.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/cluster/setting_advice.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/machine_look.h"
 
 namespace mmm::config_tool {
@@ -77,7 +78,7 @@ Result<std::vector<MachineStep>> plan_alerts(ThisHost& host, ConfigCluster& clus
     if (!host.exists("/run/mmm-ha-alert")) {
         steps.push_back(
             {"create /run/mmm-ha-alert",
-             split("install -d -m 750 -o hacluster -g haclient /run/mmm-ha-alert")});
+             making_directory("/run/mmm-ha-alert", "750", "hacluster:haclient")});
     }
     // Pacemaker 2.1.7 and 2.1.8 overlook an alert that arrives together with its section.
     if (!cib->contains("<alerts")) {

@@ -3,23 +3,27 @@
 #include "mmm-compat/mmm_config/all_hosts.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/host/reported_settings.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/brought_files.h"
 #include "lib/tools/setup/machine_look.h"
+#include "mmm-compat/mmm_config/apply_lock.h"
+#include "mmm-compat/mmm_config/file_delivery.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
+#include "mmm-compat/mmm_config/port_trial.h"
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
-#include "mmm-compat/mmm_config/whole_plan.h"
+#include "mmm-compat/mmm_config/writers_options.h"
 
 #include <algorithm>
+#include <ranges>
+#include <utility>
 
 namespace mmm::config_tool {
 
 namespace {
-
-constexpr const char* schedule_of_backups = "/etc/cron.d/mmm-backup";
 
 /// A replica logs in to the writer, and an empty host to those with data, so these come first. Only
 /// before a take-over the replicas come before their primary, which may have to restart.
@@ -30,9 +34,10 @@ struct Machine {
     HostFiles files = {};
     FilePlan file_plan = {};
     Turn turn = Turn::replica;
-    bool is_new = false;     ///< joins a running cluster
-    bool has_steps = false;  ///< of "mmm_config host"
-    bool is_stopped = false; ///< a member whose server does not run
+    bool is_new = false;                  ///< joins a running cluster
+    bool has_steps = false;               ///< of "mmm_config host"
+    bool is_stopped = false;              ///< a member whose server does not run
+    std::vector<std::string> extras = {}; ///< that it gets
 };
 
 class AllHosts {
@@ -48,12 +53,13 @@ public:
     {
     }
 
-    /// False if ssh does not reach all hosts that are up.
-    bool ask_hosts(std::vector<std::string>& warnings)
+    /// False at a site that goes host by host: its cluster runs, and ssh has never worked.
+    bool ask_hosts()
     {
         const auto status = present_cluster(around_.host) == PresentCluster::real
                                 ? around_.cluster.read_status().value_or({})
                                 : model::ClusterStatus();
+        has_cluster_ = !status.nodes.empty();
         std::vector<std::string> names;
         std::ranges::transform(
             wanted_.config.hosts, std::back_inserter(names), &model::MmmValues::name);
@@ -61,48 +67,78 @@ public:
             names.push_back(vote->name);
         }
         std::erase(names, self_);
-        bool has_ssh = own_.brought.number > 0;
-        std::string missed;
+        bool has_ssh = own_.brought.number > 0 || !has_cluster_;
         for (const auto& name : names) {
             const auto& report =
                 reports_.emplace(name, ask_for_report(wanted_, name, {}, shell_)).first->second;
-            const auto* node = status.find_node(name);
-            // A cluster that runs does without its third vote's files.
-            const bool may_lack = wanted_.config.host(name) == nullptr
-                                      ? !status.nodes.empty()
-                                      : node != nullptr && !node->online;
             if (report || report.error().code != Errc::unreachable) {
                 has_ssh = true;
-            } else if (!may_lack && missed.empty()) {
-                missed = cat(name, " is not reached (", report.error().message, ")");
+                continue;
+            }
+            // A machine that answers with another key, or refuses the login, is not down.
+            const auto* node = status.find_node(name);
+            const bool may_lack =
+                is_vote(name) ? has_cluster_
+                              : node != nullptr && !node->online && is_machine_down(report.error());
+            if (!may_lack) {
+                ssh_failures_.push_back(
+                    formatted("cannot reach {}: {}", name, report.error().message));
+                ssh_advice_ = advice_for_ssh(report.error());
             }
         }
-        if (has_ssh && !missed.empty()) {
-            warnings.push_back(cat(
-                "warning: ", missed, ", so no host gets files or \"mmm_config host\" from here"));
+        return has_ssh;
+    }
+
+    [[nodiscard]] const std::vector<std::string>& ssh_failures() const { return ssh_failures_; }
+
+    WorkLeft plan()
+    {
+        add_reports(report_of_this_host(wanted_, around_.host, around_.preflight), reports_);
+        plan_hosts();
+        if (!plan_.has_database || std::ranges::any_of(machines_, &Machine::is_new)) {
+            add_new(obstacles_, find_closed_ports(wanted_, reports_, shell_));
         }
-        has_cluster_ = !status.nodes.empty();
-        return has_ssh && missed.empty();
+        add_new(obstacles_, find_missing_paths(plan_, reports_, shell_));
+        const auto of_hosts = changes_;
+        plan_cluster();
+        return {plan_, text_, changes_, of_hosts, obstacles_, warnings_};
     }
 
     Outcome run(const Confirm& confirm)
     {
-        add_reports(report_of_this_host(wanted_, around_.host, around_.preflight), reports_);
-        plan_hosts();
-        plan_cluster(confirm);
+        if (!ssh_failures_.empty()) {
+            auto lines = ssh_failures_;
+            lines.push_back(formatted("next: {}; then run this command again", ssh_advice_));
+            lines.emplace_back(
+                has_cluster_ ? "without ssh, copy cluster.conf to each host, run \"mmm_config "
+                               "host\" there, and add --this-host here"
+                             : "without ssh, copy cluster.conf to each host, run \"mmm_config "
+                               "host\" there, and then \"mmm_config cluster\" here");
+            return refuse(lines);
+        }
+        ApplyLock lock(shell_, self_, keeper_of_lock());
+        if (const auto taken = command_.dry_run ? Result<>() : lock.take(); !taken) {
+            return refuse({taken.error().message});
+        }
+        plan();
+        add_new(obstacles_, plan_.is_take_over ? plan_.before_apply : split(""));
         if (!obstacles_.empty()) {
-            obstacles_.emplace_back("nothing was changed");
-            return {.text = text_, .messages = obstacles_, .exit_status = exit_failed};
+            return refuse(obstacles_);
         }
         std::ranges::for_each(changes_, confirm.note);
         if (command_.dry_run) {
             return {.text = text_, .messages = warnings_};
         }
-        if (has_work_ && !command_.yes && !confirm(text_)) {
+        // The operator must see the warnings before the question, and not again after the work.
+        std::string shown = text_;
+        for (const auto& warning : has_work_ ? std::exchange(warnings_, {}) : split("")) {
+            shown += cat(warning, "\n");
+        }
+        if (has_work_ && !command_.yes && !confirm(shown)) {
             return {.messages = {"nothing was changed"}, .exit_status = exit_failed};
         }
         if (has_work_ && command_.yes) {
-            around_.host.tell(cat("the plan:\n", trim(text_)));
+            around_.host.tell(cat("the plan:\n", trim(shown)));
         }
         auto outcome = carry_out();
         add_new(outcome.messages, warnings_);
@@ -110,11 +146,24 @@ public:
     }
 
 private:
+    [[nodiscard]] Outcome refuse(std::vector<std::string> reasons) const
+    {
+        reasons.emplace_back("nothing was changed");
+        return {.text = text_, .messages = std::move(reasons), .exit_status = exit_failed};
+    }
+
+    /// The first host by name that is up, which is the same for an "apply" on any host.
+    [[nodiscard]] std::string keeper_of_lock() const
+    {
+        const auto other = std::ranges::find_if(
+            reports_, [&](const auto& each) { return each.second && !is_vote(each.first); });
+        return other == reports_.end() ? self_ : std::min(self_, other->first);
+    }
+
     void plan_hosts()
     {
         plan_ = plan_all(wanted_.config, reports_);
         obstacles_ = plan_.obstacles;
-        add_new(obstacles_, plan_.is_take_over ? plan_.before_apply : split(""));
         for (const auto& line : plan_.warnings) {
             warnings_.push_back(cat("warning: ", line));
         }
@@ -122,10 +171,11 @@ private:
             if (report) {
                 add_machine(name, *report);
             } else if (report.error().code == Errc::unreachable) {
-                warnings_.push_back(
-                    cat("warning: ",
-                        name,
-                        " is down or not reached; the next \"mmm_config apply\" catches it up"));
+                left_out_.push_back(name);
+                warnings_.push_back(formatted(
+                    "warning: {} is down ({}). Run \"mmm_config apply\" again when it is back",
+                    name,
+                    report.error().message));
             } else {
                 add_new(obstacles_, {cat(name, " was not seen: ", report.error().message)});
             }
@@ -135,9 +185,9 @@ private:
             check_files_of(machine);
         }
         has_work_ = !changes_.empty();
-        text_ += std::ranges::any_of(machines_, &Machine::has_steps) || !plan_.has_database
-                     ? plan_.text
-                     : "";
+        if (std::ranges::any_of(machines_, &Machine::has_steps) || !plan_.has_database) {
+            text_ += command_.is_verbose ? plan_.text : plan_.summary;
+        }
     }
 
     void add_machine(const std::string& name, const SurveyAnswers& report)
@@ -160,6 +210,9 @@ private:
         machine.has_steps =
             says(report, "unprepared") || (says(report, "stopped") && !machine.is_stopped);
         machine.file_plan = plan_files(files_for(name), machine.files);
+        if (is_host && name != self_ && report.contains("extras")) {
+            machine.extras = missing_extras(own_extras_, values_of(report, "extras"));
+        }
         if (!is_host) {
             add_new(obstacles_, values_of(report, "refusal"));
             text_ += machine.has_steps ? cat(join(values_of(report, "steps"), "\n"), "\n") : "";
@@ -168,13 +221,18 @@ private:
             obstacles_.push_back(cat(name, " has an older mmm-ha; upgrade it, or add --this-host"));
         }
         if (machine.is_stopped && plan_.has_database) {
-            warnings_.push_back(
-                cat("warning: the server of ",
-                    name,
-                    " does not run; the next \"mmm_config apply\" catches it up"));
+            warnings_.push_back(formatted(
+                "warning: the server of {} is down, so only its files and its <server> settings "
+                "can be updated. "
+                "Run \"mmm_config apply\" again when it is back",
+                name));
         }
         if (machine.has_steps) {
             changes_.push_back(cat(name, ": mmm_config host"));
+            // The first line names the host.
+            for (const auto& step : values_of(report, "summary") | std::views::drop(1)) {
+                changes_.push_back(cat(name, ": ", trim(step)));
+            }
         }
         machines_.push_back(std::move(machine));
     }
@@ -206,9 +264,20 @@ private:
                     name,
                     ": mmm_config apply"));
         }
+        const auto theirs = files.present.of("cluster.conf");
+        if (const auto last = files.brought.of("cluster.conf");
+            !is_vote(name) && contains(plan.to_bring, "cluster.conf") && !theirs.empty() &&
+            !last.empty() && theirs != last) {
+            obstacles_.push_back(formatted(
+                "{0} has an edit of cluster.conf that was never applied, and would be overwritten. "
+                "Run \"mmm_config apply\" on {0}, or merge that edit into this host's file and "
+                "delete the file on {0}",
+                name));
+        }
         const auto add = [&](const std::string& line) {
             changes_.push_back(line);
-            text_ += cat(line, "\n");
+            // That a first "apply" brings its files is no news.
+            text_ += plan_.has_database || command_.is_verbose ? cat(line, "\n") : "";
         };
         if (!plan.to_bring.empty()) {
             add(cat(name, " gets from ", shared_directory, ": ", join(plan.to_bring, ", ")));
@@ -216,22 +285,9 @@ private:
         if (!plan.different.empty()) {
             text_ += cat("  stays: ", name, " differs in ", join(plan.different, ", "), "\n");
         }
-        if (const auto extras = machine.is_new ? extras_of_this_host() : split("");
-            !extras.empty()) {
-            add(cat(name, " also gets: ", join(extras, ", ")));
+        if (!machine.extras.empty()) {
+            add(cat(name, " also gets: ", join(machine.extras, ", ")));
         }
-    }
-
-    std::vector<std::string> extras_of_this_host()
-    {
-        auto extras = split(units_of_a_host);
-        std::erase_if(extras, [&](const std::string& unit) {
-            return !around_.host.run({"systemctl", "is-enabled", "--quiet", unit});
-        });
-        if (around_.host.exists(schedule_of_backups)) {
-            extras.emplace_back(schedule_of_backups);
-        }
-        return extras;
     }
 
     [[nodiscard]] Apply for_cluster(bool is_dry_run) const
@@ -246,13 +302,15 @@ private:
             }
         }
         command.hosts_get_prepared = is_dry_run;
+        command.has_restarted_primary =
+            reports_.contains(plan_.primary) && says(reports_.at(plan_.primary), "restarts");
         return command;
     }
 
     /// Before the hosts are prepared, only a cluster that has the database can tell its changes.
-    void plan_cluster(const Confirm& confirm)
+    void plan_cluster()
     {
-        Confirm listener = confirm;
+        Confirm listener;
         listener.note = [&](const std::string& change) {
             changes_.push_back(change);
             has_work_ = true;
@@ -281,10 +339,11 @@ private:
         const bool is_refused = planned.exit_status != exit_done;
         add_new(is_refused ? obstacles_ : warnings_, planned.messages);
         if (!plan_.has_database) {
-            text_ +=
-                cat(has_cluster_ ? "" : planned.text,
-                    "create the cluster's resources, once it has fencing\n");
-        } else if (!has_work_ || !planned.text.ends_with(nothing_to_do)) {
+            text_ += !has_cluster_ && command_.is_verbose ? planned.text : "";
+            text_ += has_cluster_ ? "create the cluster's resources"
+                                  : "create the cluster and its resources";
+            text_ += command_.is_verbose ? "\n" : "; --verbose lists every step\n";
+        } else if ((!has_work_ && obstacles_.empty()) || !planned.text.ends_with(nothing_to_do)) {
             text_ += planned.text;
         }
     }
@@ -292,6 +351,7 @@ private:
     Outcome carry_out()
     {
         auto done = bring_files();
+        done = done ? deliver_writers_options(plan_, reports_, shell_) : done;
         for (const auto& machine : machines_) {
             done = done && machine.has_steps ? prepare(machine, false) : done;
         }
@@ -317,7 +377,10 @@ private:
         }
         done = verify_hosts();
         if (outcome.text.ends_with(nothing_to_do)) {
-            outcome.text = "applied on all hosts that are up\n";
+            outcome.text =
+                left_out_.empty()
+                    ? "applied on all hosts\n"
+                    : formatted("applied on all hosts except {}\n", join(left_out_, ", "));
         }
         outcome.text += plan_.has_database && std::ranges::any_of(machines_, &Machine::has_steps)
                             ? "if \"mmm_control status\" names settings that wait for a restart: "
@@ -347,18 +410,11 @@ private:
         RETURN_IF_ERROR(
             record == own_.brought ? Result<>() : around_.host.write(path, record.to_text(), true));
         for (const auto& machine : machines_) {
-            auto done = bring(machine.name, shared_directory, machine.file_plan.to_bring);
+            auto done = bring(machine.name, machine.file_plan.to_bring);
             const FileDigests theirs{files_for(machine.name).by_name, record.number};
             if (done && machine.name != self_ && machine.files.brought != theirs) {
-                done = shell_.demand(
-                    machine.name,
-                    cat("mkdir -p ",
-                        model::lasting_directory,
-                        " && install -m 600 /dev/stdin ",
-                        path),
-                    theirs.to_text());
+                done = shell_.demand(machine.name, command_to_write(path, "600"), theirs.to_text());
             }
-            done = done && machine.is_new ? bring_extras(machine.name) : done;
             if (!done) {
                 return std::move(done).error().during(
                     cat("could not bring the files to ", machine.name));
@@ -367,52 +423,21 @@ private:
         return {};
     }
 
-    /// With owners and modes. What is replaced is kept as NAME.old.
-    Result<> bring(
-        const std::string& name,
-        const std::string& directory,
-        const std::vector<std::string>& files)
+    Result<> bring(const std::string& name, const std::vector<std::string>& files)
     {
         if (files.empty()) {
             return {};
         }
         around_.host.tell(cat("bring ", join(files, ", "), " to ", name));
-        if (is_vote(name)) { // it keeps no copy, because the file that is replaced may have secrets
-            return shell_.demand(
-                name,
-                cat("rm -f ",
-                    model::description_path,
-                    ".old && install -D -m 600 /dev/stdin ",
-                    model::description_path),
-                for_vote_.to_keep);
-        }
-        std::vector<std::string> argv{
-            "tar", "--create", "--file=-", "--directory", directory, "--"};
-        argv.append_range(files);
-        const auto packed = around_.host.run(argv);
-        RETURN_IF_ERROR(packed);
-        return shell_.demand(
-            name,
-            cat("umask 022 && mkdir -p ",
-                directory,
-                " && tar --extract --file=- --touch --backup=simple --suffix=.old --directory ",
-                directory),
-            *packed);
-    }
-
-    /// Before the host joins: afterwards nothing would tell that it still lacks them.
-    Result<> bring_extras(const std::string& name)
-    {
-        for (const auto& extra : extras_of_this_host()) {
-            RETURN_IF_ERROR(
-                extra == schedule_of_backups
-                    ? shell_.demand(
-                          name,
-                          cat("install -D -m 644 /dev/stdin ", extra),
-                          around_.host.read(extra).value_or(""))
-                    : shell_.demand(name, cat("systemctl enable ", extra)));
-        }
-        return {};
+        // The third vote keeps no copy, because the file that is replaced may have secrets.
+        return is_vote(name) ? shell_.demand(
+                                   name,
+                                   formatted(
+                                       "rm -f {}.old && {}",
+                                       model::description_path,
+                                       command_to_write(model::description_path, "600")),
+                                   for_vote_.to_keep)
+                             : deliver_files(shell_, name, files);
     }
 
     /// While only some hosts are prepared, their warnings are of each other.
@@ -451,12 +476,10 @@ private:
                 return instance.agent == "ocf:mmm:mysql" && contains(instance.nodes, machine.name);
             });
             RETURN_IF_ERROR(runs ? prepare(machine, true) : Result<>());
-            for (const auto& extra : machine.is_new ? extras_of_this_host() : split("")) {
-                RETURN_IF_ERROR(
-                    extra == schedule_of_backups
-                        ? Result<>()
-                        : shell_.demand(machine.name, cat("systemctl start ", extra)));
+            if (!runs && machine.is_stopped) {
+                left_out_.push_back(machine.name);
             }
+            RETURN_IF_ERROR(deliver_extras(shell_, machine.name, machine.extras));
         }
         return {};
     }
@@ -468,7 +491,11 @@ private:
     std::string self_;
     HostFiles own_;
     VoteDescription for_vote_;
-    bool has_cluster_ = false; ///< it runs on this host
+    std::vector<std::string> own_extras_ = extras_in_use(around_.host);
+    std::vector<std::string> ssh_failures_;
+    std::string ssh_advice_;
+    std::vector<std::string> left_out_; ///< hosts that were down
+    bool has_cluster_ = false;          ///< it runs on this host
     Reports reports_;
     WholePlan plan_;
     std::vector<Machine> machines_; ///< those that are reached, in the order of their steps
@@ -479,7 +506,25 @@ private:
     std::vector<std::string> warnings_;
 };
 
+/// The third vote's cluster.conf is incomplete, and must not reach the hosts.
+bool can_be_shared(const Wanted& wanted, ThisHost& host)
+{
+    return !wanted.shared_text.empty() && !is_third_vote(wanted.config, host);
+}
+
 } // namespace
+
+std::optional<WorkLeft>
+find_work_left(const Wanted& wanted, const Surroundings& around, bool is_verbose)
+{
+    if (!can_be_shared(wanted, around.host)) {
+        return std::nullopt;
+    }
+    const Apply command{.files = {}, .dry_run = true, .is_verbose = is_verbose};
+    AllHosts hosts(wanted, command, around);
+    return hosts.ask_hosts() && hosts.ssh_failures().empty() ? std::optional(hosts.plan())
+                                                             : std::nullopt;
+}
 
 std::optional<Outcome> apply_on_all_hosts(
     const Wanted& wanted,
@@ -488,13 +533,20 @@ std::optional<Outcome> apply_on_all_hosts(
     const Confirm& confirm,
     std::vector<std::string>& warnings)
 {
-    // The third vote's cluster.conf is incomplete, and must not reach the hosts.
-    if (command.is_of_this_host || wanted.shared_text.empty() ||
-        is_third_vote(wanted.config, around.host)) {
+    if (command.is_of_this_host || !can_be_shared(wanted, around.host)) {
         return std::nullopt;
     }
     AllHosts hosts(wanted, command, around);
-    return hosts.ask_hosts(warnings) ? std::optional(hosts.run(confirm)) : std::nullopt;
+    if (hosts.ask_hosts()) {
+        return hosts.run(confirm);
+    }
+    if (!hosts.ssh_failures().empty()) {
+        warnings.push_back(formatted(
+            "warning: {}. So the other hosts keep their cluster.conf, and only the cluster's "
+            "configuration is changed; --this-host does that without this warning",
+            hosts.ssh_failures().front()));
+    }
+    return std::nullopt;
 }
 
 } // namespace mmm::config_tool

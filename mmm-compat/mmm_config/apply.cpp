@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/apply.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/cluster/cib_description.h"
@@ -194,6 +195,9 @@ bool ends_standby(const Wanted& wanted, const model::ClusterStatus& status)
 
 Outcome change(const Wanted& wanted, const Comparison& comparison, ConfigCluster& cluster)
 {
+    if (comparison.difference.empty()) {
+        return {.text = std::string(applied)};
+    }
     const auto changed = cluster::change_cib(comparison.plain_cib, comparison.difference);
     const auto done = has_no_database(comparison)
                           ? put_new_database(comparison.cib, comparison.difference, cluster)
@@ -300,8 +304,21 @@ std::optional<RunningDatabase> find_running_database(
     return RunningDatabase{std::move(hosts), std::move(plan)};
 }
 
-Outcome
-take_over(const TakeOverMeans& means, const RunningDatabase& database, const HostChange& hosts)
+/// The last step of a take-over, if that was interrupted or has found a difference.
+std::vector<std::string> pending_comparison(ConfigCluster& cluster)
+{
+    const auto names = read_uncompared_hosts(cluster).value_or({});
+    return names.empty() || writer_of(cluster).empty()
+               ? split("")
+               : std::vector{
+                     formatted("~ compare the data of {} with the writer's", join(names, ", "))};
+}
+
+Outcome take_over(
+    const TakeOverMeans& means,
+    const RunningDatabase& database,
+    const HostChange& hosts,
+    const Apply& command)
 {
     auto begun = run_steps(hosts.before, means.host);
     if (begun && !database.hosts.empty()) {
@@ -318,12 +335,13 @@ take_over(const TakeOverMeans& means, const RunningDatabase& database, const Hos
         return failed(compared.error());
     }
     return {
-        .text =
-            cat(applied,
-                primary,
-                " is the writer, and was not restarted\nnext: send all clients to the cluster's "
-                "addresses; then \"mmm_control restart --all\" gives the servers their remaining "
-                "settings, with one switchover\n")};
+        .text = formatted(
+            "{}{} is the writer, and was {}\nnext: send all clients to the cluster's addresses; "
+            "then \"mmm_control restart --all\" gives the servers their remaining settings, with "
+            "one switchover\n",
+            applied,
+            primary,
+            command.has_restarted_primary ? "restarted once" : "not restarted")};
 }
 
 /// Of the nodes that are offline. Without ssh a new machine is known by its server, which has no
@@ -387,13 +405,22 @@ Wanted plan_of(LoadedFiles files)
     }
     if (files.files == std::vector<std::string>{model::description_path} &&
         !files.config.top.given("this")) {
-        wanted.shared_text = std::move(files.text);
+        // Without the heading that the reader has added, so that other hosts name the same lines.
+        const auto heading = cat("\n# ", model::description_path, "\n");
+        wanted.shared_text =
+            files.text.substr(files.text.starts_with(heading) ? heading.size() : 0);
     }
     wanted.config = std::move(files.config);
     return wanted;
 }
 
-Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json)
+Outcome show_difference(
+    const Wanted& wanted,
+    ThisHost& host,
+    ConfigCluster& cluster,
+    bool json,
+    const std::vector<std::string>& of_hosts,
+    const std::vector<std::string>& obstacles)
 {
     const auto comparison = compare_with(wanted, cluster);
     if (!comparison) {
@@ -406,7 +433,13 @@ Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& clu
     add_new(difference.lines, further.lines);
     if (const auto primary = primary_in_take_over(comparison->current); !primary.empty()) {
         difference.lines.push_back(cat("~ ", unfinished_take_over(primary)));
+    } else {
+        add_new(difference.lines, pending_comparison(cluster));
     }
+    for (const auto& line : of_hosts) {
+        difference.lines.push_back(cat("~ ", line));
+    }
+    add_new(difference.obstacles, obstacles);
     add_new(difference.obstacles, further.obstacles);
     add_new(difference.obstacles, watchdog_obstacles(wanted.config, comparison->current, host));
     add_manual_steps(wanted, comparison->current, host, difference);
@@ -460,14 +493,19 @@ Outcome apply(
     if (running) {
         std::ranges::move(take_over_changes(running->plan), std::back_inserter(hosts.lines));
     }
+    const auto to_compare = running ? split("") : pending_comparison(cluster);
     auto text =
-        cat(join(hosts.lines, "\n"), hosts.empty() ? "" : "\n", text_of(comparison->difference));
+        cat(join(hosts.lines, "\n"),
+            hosts.empty() ? "" : "\n",
+            text_of(comparison->difference),
+            join(to_compare, ""),
+            to_compare.empty() ? "" : "\n");
     auto warnings = wanted.config.top.given("max_silence")
                         ? std::vector<std::string>()
                         : lease_warnings(comparison->current, host);
     const auto against_watchdog = watchdog_obstacles(wanted.config, comparison->current, host);
     if (comparison->difference.empty() && comparison->difference.obstacles.empty() &&
-        against_watchdog.empty() && hosts.empty()) {
+        against_watchdog.empty() && hosts.empty() && to_compare.empty()) {
         return {.text = cat(text, nothing_to_do), .messages = std::move(warnings)};
     }
     auto reasons = obstacles(wanted, *comparison, *status, hosts);
@@ -521,6 +559,7 @@ Outcome apply(
     }
     std::ranges::for_each(hosts.lines, confirm.note);
     std::ranges::for_each(comparison->difference.lines, confirm.note);
+    std::ranges::for_each(to_compare, confirm.note);
     if (command.dry_run) {
         return {.text = std::move(text), .messages = std::move(warnings)};
     }
@@ -532,9 +571,14 @@ Outcome apply(
         !granted) {
         return failed(granted.error());
     }
-    auto outcome = running         ? take_over({wanted, host, cluster, preflight}, *running, hosts)
+    auto outcome = running ? take_over({wanted, host, cluster, preflight}, *running, hosts, command)
                    : hosts.empty() ? change(wanted, *comparison, cluster)
                                    : change_hosts(wanted, hosts, host, cluster, command);
+    if (outcome.exit_status == exit_done && !to_compare.empty()) {
+        const auto compared =
+            compare_inherited_data({wanted, host, cluster, preflight}, writer_of(cluster));
+        outcome = compared ? std::move(outcome) : failed(compared.error());
+    }
     add_new(outcome.messages, warnings);
     if (command.yes && !command.is_plan_shown) {
         outcome.text.insert(0, text);

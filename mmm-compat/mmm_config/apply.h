@@ -56,8 +56,14 @@ struct Confirm {
     std::function<void(const std::string& change)> note = [](const std::string&) {};
 };
 
-/// Exit status 3 when there is a difference.
-Outcome show_difference(const Wanted& wanted, ThisHost& host, ConfigCluster& cluster, bool json);
+/// Exit status 3 when there is a difference. `of_hosts` are the changes that the hosts need.
+Outcome show_difference(
+    const Wanted& wanted,
+    ThisHost& host,
+    ConfigCluster& cluster,
+    bool json,
+    const std::vector<std::string>& of_hosts = {},
+    const std::vector<std::string>& obstacles = {});
 
 /// Shows the difference, asks unless `command.yes`, and applies it. Doing it again says that there
 /// is nothing to do. Servers that are in use are taken over (take_over_steps.h). Hosts join and

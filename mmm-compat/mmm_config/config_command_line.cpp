@@ -217,12 +217,20 @@ private:
     {
         auto& added =
             add("plan", "look at all hosts, and show how they would become a cluster", [this] {
-                return Command(ShowPlan{files_, is_of_this_host_, paths_, json_});
+                return Command(
+                    ShowPlan{files_, is_of_this_host_, paths_, json_, is_verbose_, tries_ports_});
             });
         add_files(added);
         add_json(added);
         const auto& own = added.add(
             "--this-host", &is_of_this_host_, "only print this host's report, for use without ssh");
+        added.add("--verbose", &is_verbose_, "list every step");
+        added
+            .add(
+                "--try-ports",
+                &tries_ports_,
+                "only try the ports; plan runs this on all hosts at once")
+            .excludes(own);
         added.add("reports", &paths_, "files with the reports of hosts, which then need no ssh")
             .takes_file()
             .excludes(own);
@@ -283,7 +291,15 @@ private:
         auto& apply = add("apply", "make all hosts and the cluster match cluster.conf", [this] {
             const auto wait = waits_ ? std::optional(std::chrono::seconds(timeout_)) : std::nullopt;
             return Command(
-                Apply{files_, yes_, fencing_later_, dry_run_, json_, wait, is_of_this_host_});
+                Apply{
+                    files_,
+                    yes_,
+                    fencing_later_,
+                    dry_run_,
+                    json_,
+                    wait,
+                    is_of_this_host_,
+                    is_verbose_});
         });
         add_files(apply);
         add_options_of_change(apply);
@@ -291,6 +307,7 @@ private:
             "--this-host",
             &is_of_this_host_,
             "use no ssh: change only the cluster's configuration");
+        apply.add("--verbose", &is_verbose_, "list every step in the plan");
         const auto& wait = apply.add("--wait", &waits_, "return when clients can write");
         apply
             .add("--timeout", &timeout_, "the seconds after which --wait fails; 300 when not given")
@@ -452,6 +469,8 @@ private:
     bool fencing_later_ = false;
     bool keeps_nodes_ = false;
     bool waits_ = false;
+    bool is_verbose_ = false;
+    bool tries_ports_ = false;
     bool is_of_this_host_ = false;
     unsigned timeout_ = 300;
 };

@@ -77,7 +77,9 @@ struct Apply {
     bool json = false;
     std::optional<std::chrono::seconds> wait = {}; ///< until clients can write, for so long at most
     bool is_of_this_host = false;                  ///< use no ssh
+    bool is_verbose = false;
     // The rest is for a part of the work on all hosts (all_hosts.h).
+    bool has_restarted_primary = false;
     bool is_plan_shown = false;
     bool hosts_get_prepared = false;            ///< so what "host" does is in nobody's way
     std::vector<std::string> new_machines = {}; ///< the hosts that are in no cluster
@@ -104,6 +106,8 @@ struct ShowPlan {
     bool is_of_this_host = false;          ///< only print this host's report
     std::vector<std::string> reports = {}; ///< files with such reports
     bool json = false;
+    bool is_verbose = false;
+    bool tries_ports = false; ///< only this host's part of port_trial.h
 };
 
 /// Makes this host ready.

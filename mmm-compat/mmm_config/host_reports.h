@@ -21,6 +21,10 @@ std::string report_of_this_host(const Wanted& wanted, ThisHost& host, Preflight&
 /// Adds each report that is in the text.
 void add_reports(std::string text, Reports& reports);
 
+/// Runs a command of mmm_config there, with this host's cluster.conf. The host keeps nothing of it.
+Result<ShellAnswer> run_with_description(
+    const Wanted& wanted, const std::string& name, std::string_view command, HostShell& shell);
+
 /// Asks that host. It gets this host's cluster.conf for the question, and keeps nothing of it.
 Result<SurveyAnswers> ask_for_report(
     const Wanted& wanted, const std::string& name, const MmmFiles& files, HostShell& shell);

@@ -3,11 +3,14 @@
 #include "mmm-compat/mmm_config/host_shell.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
+#include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/machine_look.h"
 
 #include <algorithm>
+#include <array>
 
 namespace mmm::config_tool {
 
@@ -42,9 +45,90 @@ std::string for_shell(std::string_view word)
 std::string with_description_from_input(std::string_view command)
 {
     return cat(
-        "d=$(mktemp -d -p /run) && trap 'rm -r $d' EXIT && (umask 077 && cat >$d/cluster.conf) && ",
+        "d=/run/mmm_config.$$ && mkdir -m 700 $d && trap 'rm -r $d' EXIT && (umask 077 && cat "
+        ">$d/cluster.conf) && ",
         command,
         " --config-dir $d");
+}
+
+std::string command_to_write(std::string_view path, std::string_view mode)
+{
+    return formatted(
+        "(umask 022 && mkdir -p {0} && umask 077 && cat >{1} && chmod {2} {1} && mv -f {1} {3})",
+        for_shell(path.substr(0, path.rfind('/'))),
+        for_shell(cat(path, ".new")),
+        mode,
+        for_shell(path));
+}
+
+bool is_machine_down(const Error& error)
+{
+    // OpenSSH has one exit status for all of its own failures.
+    return std::ranges::any_of(
+        std::array{"connect to host", "Could not resolve", "timed out", "not responding"},
+        [&](const char* words) { return error.message.contains(words); });
+}
+
+std::string advice_for_ssh(const Error& error)
+{
+    if (is_machine_down(error)) {
+        return "check that the machine and its sshd are running";
+    }
+    if (error.message.contains("Host key verification failed")) {
+        return "log in there once with ssh, and accept the host key; for a replaced machine, first "
+               "remove the old key with ssh-keygen -R";
+    }
+    return "ssh must log in there without a password: as root, or as a user who may run sudo "
+           "without a password";
+}
+
+Result<std::string>
+HostShell::run_by_ssh(const SshWay& way, const std::string& script, std::string_view input)
+{
+    constexpr std::string_view as_root =
+        R"sh([ "$(id -u)" = 0 ] && exec sh -c "$0"; exec sudo -n sh -c "$0")sh";
+    auto argv =
+        way.user.empty() ? split("") : std::vector<std::string>{"runuser", "-u", way.user, "--"};
+    argv.append_range(split("ssh -oBatchMode=yes -oConnectTimeout=10 -oServerAliveInterval=10 --"));
+    argv.insert(
+        argv.end(), {way.target, formatted("sh -c {} {}", for_shell(as_root), for_shell(script))});
+    auto answer = host_.run_labelled(
+        way.user.empty() ? formatted("ssh {}", way.target)
+                         : formatted("ssh {} (as {})", way.target, way.user),
+        argv,
+        input);
+    return answer ? std::move(answer) : Error{Errc::unreachable, answer.error().message};
+}
+
+/// Under sudo the operator's own ssh comes first, because sites that forbid root's login may block
+/// an address that tries it. ssh may know the host's key under either its address or its name.
+Result<std::string>
+HostShell::find_way(const std::string& name, const std::string& script, std::string_view input)
+{
+    const auto* host = config_.host(name);
+    const auto vote = model::third_vote_of(config_).value_or(model::ThirdVote{});
+    const auto other = addresses_.contains(name) ? addresses_.at(name) : vote.address;
+    std::vector<std::string> users{environment_value("SUDO_USER"), ""};
+    if (users.front().empty() || users.front() == "root") {
+        users.erase(users.begin());
+    }
+    std::optional<Error> failure;
+    for (const auto& user : users) {
+        for (const auto& target : {host == nullptr ? other : host->text("ip"), name}) {
+            auto answer = run_by_ssh({user, target}, script, input);
+            if (answer) {
+                ways_[name] = {user, target};
+                return answer;
+            }
+            if (!failure || (is_machine_down(*failure) && !is_machine_down(answer.error()))) {
+                failure = answer.error();
+            }
+        }
+        if (is_machine_down(*failure)) {
+            break;
+        }
+    }
+    return *failure;
 }
 
 Result<ShellAnswer>
@@ -57,32 +141,12 @@ HostShell::run(const std::string& name, const std::string& command, std::string_
             "; } 2>&1 || echo '",
             trim(mark_of_failure),
             "'");
-    const auto by_ssh = [&](const std::string& target) {
-        auto argv = split("ssh -oBatchMode=yes -oConnectTimeout=10 -oServerAliveInterval=10 --");
-        argv.insert(argv.end(), {target, cat("sh -c ", for_shell(script))});
-        auto answer = host_.run(argv, input);
-        if (answer) {
-            targets_[name] = target;
-            return answer;
-        }
-        const auto& said = answer.error().message; // it begins with the whole command
-        const auto cause = said.rfind("\" failed: ");
-        return Result<std::string>(Error{
-            Errc::unreachable,
-            cause == std::string::npos ? said : cat("ssh ", target, said.substr(cause + 1))});
-    };
     Result<std::string> answer;
     if (name == own_name(config_, host_)) {
         answer = host_.run({"sh", "-c", script}, input);
-    } else if (targets_.contains(name)) {
-        answer = by_ssh(targets_.at(name));
-    } else { // ssh may know the host's key under either its address or its name
-        const auto* host = config_.host(name);
-        const auto vote = model::third_vote_of(config_).value_or(model::ThirdVote{});
-        const auto other = addresses_.contains(name) ? addresses_.at(name) : vote.address;
-        answer = by_ssh(host == nullptr ? other : host->text("ip"));
-        const auto by_name = answer ? answer : by_ssh(name);
-        answer = by_name ? by_name : answer;
+    } else {
+        answer = ways_.contains(name) ? run_by_ssh(ways_.at(name), script, input)
+                                      : find_way(name, script, input);
     }
     RETURN_IF_ERROR(answer);
     const bool has_failed = answer->ends_with(mark_of_failure);

@@ -22,6 +22,15 @@ std::string for_shell(std::string_view word);
 /// Makes a command of mmm_config read cluster.conf from standard input, and keep no copy of it.
 std::string with_description_from_input(std::string_view command);
 
+/// A POSIX command that replaces the file with its standard input in one step.
+std::string command_to_write(std::string_view path, std::string_view mode);
+
+/// True if ssh's error means that the machine is down, and not that it has refused the login.
+bool is_machine_down(const Error& error);
+
+/// What to do about ssh's error.
+std::string advice_for_ssh(const Error& error);
+
 struct ShellAnswer {
     bool is_ok = false;
     std::string text; ///< standard output and standard error
@@ -43,7 +52,9 @@ public:
         addresses_[name] = address;
     }
 
-    /// `name` is a host's or the third vote's. Errors: those of ssh.
+    /// `name` is a host's or the third vote's. A user other than root runs the command by sudo.
+    /// Once a host has been reached, several threads may use it. Errors: unreachable, with ssh's
+    /// message.
     Result<ShellAnswer>
     run(const std::string& name, const std::string& command, std::string_view input = {});
 
@@ -52,9 +63,19 @@ public:
     demand(const std::string& name, const std::string& command, std::string_view input = {});
 
 private:
+    struct SshWay {
+        std::string user; ///< the local one whose ssh is used; empty for root
+        std::string target;
+    };
+
+    Result<std::string>
+    run_by_ssh(const SshWay& way, const std::string& script, std::string_view input);
+    Result<std::string>
+    find_way(const std::string& name, const std::string& script, std::string_view input);
+
     const model::MmmConfig& config_;
     ThisHost& host_;
-    std::map<std::string, std::string> targets_;   ///< under which ssh has reached each host
+    std::map<std::string, SshWay> ways_;           ///< by which ssh has reached each host
     std::map<std::string, std::string> addresses_; ///< of add_host()
 };
 

@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // mmm_config: what an installation needs, and what becomes of MySQL-MMM's files.
 #include "lib/base/cat.h"
+#include "lib/base/file_lock.h"
 #include "lib/base/foreign_text.h"
+#include "lib/base/replace_file.h"
 #include "lib/base/subprocess.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
 #include "lib/cluster/read_cluster_view.h"
 #include "lib/command/command_frame.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/net/name_service.h"
 #include "lib/tools/adapters/cib_tools.h"
 #include "mmm-compat/mmm_config/agent_preflight.h"
@@ -89,6 +92,20 @@ int main(int argc, char** argv)
             name,
             {.messages = {parsed.error().message}, .exit_status = command::exit_usage},
             command::Messages::last);
+    }
+    // Between hosts, ssh does the same (apply_lock.h).
+    std::optional<Result<FileLock>> lock;
+    if (const auto* apply = std::get_if<Apply>(&*parsed); apply != nullptr && !apply->dry_run) {
+        const auto path = cat(model::runtime_directory, "/apply.local-lock");
+        make_directory_of(path);
+        lock = FileLock::take(path, Deadline::after({}));
+        if (!*lock && lock->error().code == Errc::timeout) {
+            const Error busy{
+                Errc::conflict,
+                "another \"mmm_config apply\" is running on this host; wait until it has ended"};
+            return finish(
+                name, with_json_failure(failed(busy), apply->json), command::Messages::last);
+        }
     }
     RunningCluster cluster;
     RealHost host;

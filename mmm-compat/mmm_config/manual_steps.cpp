@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/manual_steps.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
@@ -254,6 +255,11 @@ struct OutsideComparison {
             refuse(
                 "tls_secret is new to this host; first: \"mmm_config host\" on each host, then "
                 "mmm_control restart --all");
+        }
+        if (const auto names = names_without_certificate(config, host); !names.empty()) {
+            refuse(formatted(
+                "the certificate lacks {}; first: \"mmm_config host\" on each host",
+                join(names, ", ")));
         }
         const auto recorded = recorded_account_addresses(host);
         for (const auto& address : config.top.list("account_addresses")) {

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/prepare_host.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/model/server/local_changes.h"
@@ -10,6 +11,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/account_look.h"
+#include "lib/tools/setup/audit_warning.h"
 #include "lib/tools/setup/described_settings.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/host_survey.h"
@@ -18,6 +20,8 @@
 #include "lib/tools/setup/machine_look.h"
 #include "lib/tools/setup/running_server.h"
 #include "lib/tools/setup/settings_files.h"
+#include "lib/tools/setup/site_settings.h"
+#include "mmm-compat/mmm_config/host_shell.h"
 
 #include <algorithm>
 #include <iterator>
@@ -29,19 +33,18 @@ namespace {
 /// Carries out one step.
 struct Doer {
     ThisHost& host;
-    std::string client;
-    /// A client that stops at an error leaves super_read_only off.
+    ServerLogin root;
+    /// A script that stops at an error leaves super_read_only off.
     bool was_super_read_only = false;
     /// AccountChange::undo, while the accounts have passwords that their file lacks.
     std::string undo = {};
 
     [[nodiscard]] Result<> run_sql(const std::string& statements) const
     {
-        auto done =
-            statements.empty() ? Result<>() : said_nothing(run_as_root(host, client, statements));
+        auto done = statements.empty() ? Result<>() : run_script(host, root, statements);
         if (!done && was_super_read_only) {
             static_cast<void>(
-                run_as_root(host, client, "SET GLOBAL super_read_only = @@GLOBAL.read_only;\n"));
+                run_script(host, root, "SET GLOBAL super_read_only = @@GLOBAL.read_only;\n"));
         }
         return done;
     }
@@ -121,7 +124,8 @@ struct Doer {
 
     Result<> operator()(const WriteCertificates& step) const
     {
-        return write_certificates(step, host);
+        RETURN_IF_ERROR(write_certificates(step, host));
+        return run_sql(step.reload);
     }
 
     Result<> operator()(const WritePasswords& step) const
@@ -181,7 +185,8 @@ foreign_changes(const HostSituation& situation, const std::vector<HostStep>& ste
     return model::changes_at_next_start(
         {{variables.begin(), variables.end()}, situation.origins},
         model::by_name(model::list_options(situation.defaults)),
-        own);
+        own,
+        situation.values_after_start);
 }
 
 std::string text_of(const HostSituation& situation, const std::vector<HostStep>& steps)
@@ -214,6 +219,42 @@ std::string text_of(const HostSituation& situation, const std::vector<HostStep>&
                      "  the server is in use: until \"mmm_config apply\" it keeps its role and its "
                      "replication, also after a reboot\n")
                : text;
+}
+
+/// What restarts, and what the application or a replica can notice. A member has few steps.
+std::string
+summary_of(const HostSituation& situation, const std::vector<HostStep>& steps, bool is_member)
+{
+    if (is_member || steps.empty()) {
+        return steps.empty() ? "" : text_of(situation, steps);
+    }
+    const bool is_used = situation.survey.is_in_use();
+    const bool restarts = std::ranges::any_of(
+        steps, [](const HostStep& step) { return std::holds_alternative<RestartServer>(step); });
+    auto text = formatted(
+        "{} ({}, {}): install the cluster's accounts and settings{}\n",
+        situation.name,
+        situation.series.to_text(),
+        is_used ? "in use" : "empty",
+        restarts && !is_used ? ", and restart the server" : "");
+    for (const auto& step : steps) {
+        const bool matters = std::holds_alternative<RestartServer>(step) ||
+                             std::holds_alternative<SetVariable>(step) ||
+                             std::holds_alternative<DropAccounts>(step);
+        if (is_used && matters) {
+            text += cat("  ", describe(step), "\n");
+        }
+        const auto* const written = std::get_if<WriteSettings>(&step);
+        for (const auto& change : is_used&& written != nullptr
+                                      ? changes_for_application(situation.server, written->text)
+                                      : split("")) {
+            text += cat("  ", change, "\n");
+        }
+    }
+    for (const auto& change : is_used ? foreign_changes(situation, steps) : split("")) {
+        text += formatted("  will change at the next restart: {}\n", change);
+    }
+    return text;
 }
 
 /// A password that may be right already is set without a question.
@@ -256,6 +297,30 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
         " is ready; once ",
         join(others, " and "),
         " are as well, type on one of them: mmm_config cluster\n");
+}
+
+std::optional<WriteSettings>
+step_without_server(const Wanted& wanted, const HostSurvey& look, ThisHost& host)
+{
+    return look.is_stopped && look.has_database
+               ? settings_for_stopped_server(wanted.config, own_name(wanted.config, host), host)
+               : std::nullopt;
+}
+
+std::string text_of_step(const Wanted& wanted, const WriteSettings& step, ThisHost& host)
+{
+    return formatted(
+        "{} (its server is down):\n  {}\n", own_name(wanted.config, host), describe(step));
+}
+
+WritersOptions options_of_site(const model::MmmConfig& config, const HostSituation& situation)
+{
+    auto described = model::options_named_in(with_site_settings(
+        situation.settings, {.described = described_lines(config, situation.name)}));
+    described.append_range(options_set_apart(config));
+    const auto& variables = situation.server.variables;
+    return options_to_pass_on(
+        model::list_options(situation.defaults), {variables.begin(), variables.end()}, described);
 }
 
 /// `coming`: as Preflight::Outlook::settings.
@@ -301,6 +366,17 @@ Outcome prepare_host(
             return {.text = cat(look.start, "; the further steps depend on the running server\n")};
         }
     }
+    if (const auto step = step_without_server(wanted, look, host)) {
+        const auto text = text_of_step(wanted, *step, host);
+        confirm.note(describe(*step));
+        if (!wish.dry_run && !wish.yes && !confirm(text)) {
+            return {.messages = {"nothing was changed"}, .exit_status = exit_failed};
+        }
+        const auto done = wish.dry_run
+                              ? Result<>()
+                              : write_settings(host, step->path, step->text, step->server_user);
+        return done ? Outcome{.text = wish.yes || wish.dry_run ? text : ""} : failed(done.error());
+    }
     if (!situation) {
         return failed(situation.error());
     }
@@ -308,7 +384,8 @@ Outcome prepare_host(
     if (!steps) {
         return failed(steps.error());
     }
-    const auto text = text_of(*situation, *steps);
+    const auto text =
+        text_of(*situation, *steps) + settings_without_variable(wanted.config, *situation);
     std::ranges::for_each(*steps, [&](const HostStep& step) { confirm.note(describe(step)); });
     if (wish.dry_run) {
         return {.text = text};
@@ -319,7 +396,7 @@ Outcome prepare_host(
     const auto super_read_only = situation->server.variables.find("super_read_only");
     Doer doer{
         host,
-        situation->series.family == model::ServerFamily::mariadb ? "mariadb" : "mysql",
+        look.root,
         super_read_only != situation->server.variables.end() && super_read_only->second == "ON"};
     const auto carry_out = [&](bool after_preflight) -> Result<> {
         for (const auto& step : *steps) {
@@ -357,6 +434,7 @@ Outcome prepare_host(
     }
     add_new(outcome.messages, situation->certificates.warnings);
     add_new(outcome.messages, warnings_of_described(wanted.config, *situation));
+    add_new(outcome.messages, warnings_of_audit(host));
     add_new(outcome.messages, warnings_of_upgrades(host, situation->series));
     if (wish.yes) {
         outcome.text.insert(0, text);
@@ -368,15 +446,32 @@ HostPreview preview_host(const Wanted& wanted, ThisHost& host)
 {
     const auto look = survey_this_host(wanted.config, host, false);
     const auto& situation = look.situation;
+    if (const auto step = step_without_server(wanted, look, host)) {
+        const auto text = text_of_step(wanted, *step, host);
+        return {
+            .is_stopped = true,
+            .is_member = true,
+            .text = text,
+            .has_steps = true,
+            .summary = text};
+    }
     const auto steps = situation ? plan_host(wanted.config, *situation) : situation.error();
+    const auto later = steps ? settings_without_variable(wanted.config, *situation) : "";
     return {
         .is_stopped = look.is_stopped,
         .is_member = look.has_database || (situation && !situation->running_member.empty()),
         .survey = look.answers,
-        .text = steps ? text_of(*situation, *steps) : "",
+        .text = steps ? text_of(*situation, *steps) + later : "",
         .refusal = steps ? "" : steps.error().message,
         .has_steps = steps && !steps->empty(),
-        .client = look.client};
+        .root = look.root,
+        .summary = steps ? summary_of(*situation, *steps, look.has_database) + later : "",
+        .restarts = steps && std::ranges::any_of(
+                                 *steps,
+                                 [](const HostStep& step) {
+                                     return std::holds_alternative<RestartServer>(step);
+                                 }),
+        .options = situation ? options_of_site(wanted.config, *situation) : WritersOptions()};
 }
 
 } // namespace mmm::config_tool

@@ -3,6 +3,7 @@
 // Makes the host on which it runs ready for the cluster of a description.
 #pragma once
 
+#include "lib/tools/setup/inherited_settings.h"
 #include "lib/tools/setup/this_host.h"
 #include "mmm-compat/mmm_config/apply.h"
 #include "mmm-compat/mmm_config/preflight_look.h"
@@ -28,11 +29,14 @@ Outcome prepare_host(
 struct HostPreview {
     bool is_stopped = false; ///< its server does not run, so nothing else is known
     bool is_member = false;  ///< the cluster has the database already
-    std::string survey = {}; ///< the server's answers to survey_script()
+    std::string survey = {}; ///< the server's answers to survey_questions()
     std::string text = {};   ///< the steps, for the operator
     std::string refusal = {};
     bool has_steps = false;
-    std::string client = {}; ///< the server's own client program
+    ServerLogin root = {};
+    std::string summary = {}; ///< the steps that an operator must know of
+    bool restarts = false;
+    WritersOptions options = {}; ///< for a new host, if this one is the writer
 };
 
 HostPreview preview_host(const Wanted& wanted, ThisHost& host);

@@ -10,6 +10,7 @@
 #include "lib/tools/model/mmm_files/reduced_description.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
 #include "lib/tools/setup/brought_files.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/machine_look.h"
 
@@ -128,18 +129,18 @@ void add_steps_for_secrets(
             text && kept != text) {
             steps.push_back(
                 {cat("take the passwords that this machine does not need out of ", path),
-                 {"install", "--mode=600", "/dev/stdin", path},
+                 replacing_file(path, "600"),
                  std::move(kept)});
         }
         if (const auto copy = cat(path, ".old"); host.exists(copy)) {
-            steps.push_back({cat("remove ", copy), {"rm", "--force", copy}});
+            steps.push_back({cat("remove ", copy), {"rm", "-f", copy}});
         }
     }
     // The machine may have been a database host of this cluster.
     for (const auto* name :
          {"credentials.cnf", "credentials.cnf.old", "monitor.cnf", "monitor.cnf.old"}) {
         if (const auto path = cat(shared_directory, "/", name); host.exists(path)) {
-            steps.push_back({cat("remove ", path), {"rm", "--force", path}});
+            steps.push_back({cat("remove ", path), {"rm", "-f", path}});
         }
     }
 }

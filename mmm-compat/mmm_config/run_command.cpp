@@ -3,10 +3,13 @@
 #include "mmm-compat/mmm_config/run_command.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/model/server/variable_table.h"
+#include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/configuration/cluster_commands.h"
 #include "lib/tools/setup/credentials_file.h"
+#include "lib/tools/setup/host_plan.h"
 #include "mmm-compat/mmm_config/alert_setup.h"
 #include "mmm-compat/mmm_config/all_hosts.h"
 #include "mmm-compat/mmm_config/create_description.h"
@@ -15,6 +18,7 @@
 #include "mmm-compat/mmm_config/prepare_third_vote.h"
 #include "mmm-compat/mmm_config/privilege_table.h"
 #include "mmm-compat/mmm_config/show_plan.h"
+#include "mmm-compat/mmm_config/take_over_steps.h"
 #include "mmm-compat/mmm_config/wait_for_writes.h"
 
 namespace mmm::config_tool {
@@ -51,6 +55,24 @@ rendered(Format format, const model::ClusterDescription& description, const Surr
     return {};
 }
 
+/// "Nothing to do" must not be said of a cluster that would not survive the loss of its writer.
+Outcome with_failover_check(Outcome outcome, const Surroundings& around)
+{
+    const auto writer = outcome.text.ends_with(nothing_to_do) ? writer_of(around.cluster) : "";
+    if (writer.empty()) {
+        return outcome;
+    }
+    const auto forecast = around.host.run({"mmm_control", "--strict", "plan", "lose", writer});
+    if (!forecast && forecast.error().code == Errc::tool_failed) {
+        outcome.text.resize(outcome.text.size() - nothing_to_do.size());
+        outcome.text += formatted(
+            "the cluster is as the files say, but a failover would not work now; see: mmm_control "
+            "plan lose {}\n",
+            writer);
+    }
+    return outcome;
+}
+
 struct Runner {
     const Surroundings& around;
     const Confirm& confirm;
@@ -65,8 +87,9 @@ struct Runner {
     Outcome operator()(const ShowPlan& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return wanted.errors.empty() ? show_plan(wanted, command, around.host, around.preflight)
-                                     : with_json_failure(not_usable(wanted), command.json);
+        return wanted.errors.empty()
+                   ? with_failover_check(show_plan(wanted, command, around), around)
+                   : with_json_failure(not_usable(wanted), command.json);
     }
 
     Outcome operator()(const PrepareHost& command) const
@@ -173,11 +196,22 @@ struct Runner {
     Outcome operator()(const ShowDifference& command) const
     {
         const auto wanted = plan_of(load_cluster_files(command.files, around.names));
-        return with_json_failure(
-            wanted.errors.empty()
-                ? show_difference(wanted, around.host, around.cluster, command.json)
-                : not_usable(wanted),
-            command.json);
+        if (!wanted.errors.empty()) {
+            return with_json_failure(not_usable(wanted), command.json);
+        }
+        // A site that goes host by host has prepared this one, but has never applied by ssh.
+        const bool uses_ssh = around.host.exists(model::stored_path("description")) ||
+                              !around.host.exists(passwords_path(wanted.config));
+        const auto work = uses_ssh ? find_work_left(wanted, around, false) : std::nullopt;
+        const auto left = work.value_or(WorkLeft());
+        auto outcome = show_difference(
+            wanted, around.host, around.cluster, command.json, left.of_hosts, left.obstacles);
+        if (uses_ssh && !work && !wanted.shared_text.empty()) {
+            outcome.messages.emplace_back(
+                "warning: ssh does not reach all hosts from here, so their files and settings were "
+                "not compared");
+        }
+        return with_failover_check(with_json_failure(std::move(outcome), command.json), around);
     }
 
     Outcome operator()(const Apply& command) const
@@ -192,6 +226,7 @@ struct Runner {
             on_all ? *std::move(on_all)
                    : apply(wanted, command, around.host, around.cluster, around.preflight, confirm);
         add_new(outcome.messages, warnings);
+        outcome = with_failover_check(std::move(outcome), around);
         if (!command.wait || command.dry_run || outcome.exit_status != exit_done) {
             return outcome;
         }

@@ -6,7 +6,8 @@
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
-#include "mmm-compat/mmm_config/whole_plan.h"
+#include "mmm-compat/mmm_config/all_hosts.h"
+#include "mmm-compat/mmm_config/port_trial.h"
 
 #include <filesystem>
 
@@ -50,26 +51,50 @@ gather_reports(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Pr
     return reports;
 }
 
-} // namespace
-
-Outcome
-show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Preflight& preflight)
+/// Without ssh: from the hosts' reports alone.
+Result<WorkLeft>
+work_by_reports(const Wanted& wanted, const ShowPlan& command, const Surroundings& around)
 {
-    if (command.is_of_this_host) {
-        return {.text = report_of_this_host(wanted, host, preflight)};
-    }
-    const auto reports = gather_reports(wanted, command, host, preflight);
-    if (!reports) {
-        return with_json_failure(failed(reports.error()), command.json);
-    }
-    auto plan = plan_all(wanted.config, *reports);
+    const auto reports = gather_reports(wanted, command, around.host, around.preflight);
+    RETURN_IF_ERROR(reports);
+    WorkLeft work{plan_all(wanted.config, *reports)};
+    work.text =
+        cat(work.plan.text,
+            work.plan.has_database ? "the cluster has the database already; see mmm_config diff\n"
+                                   : "");
+    work.obstacles = work.plan.obstacles;
     for (const auto& [name, report] : *reports) {
-        if (!report && !plan.is_take_over) {
-            plan.obstacles.push_back(cat(name, " was not seen: ", report.error().message));
+        if (!report && !work.plan.is_take_over) {
+            work.obstacles.push_back(cat(name, " was not seen: ", report.error().message));
         }
     }
-    plan.text +=
-        plan.has_database ? "the cluster has the database already; see mmm_config diff\n" : "";
+    for (const auto& line : work.plan.warnings) {
+        work.warnings.push_back(cat("warning: ", line));
+    }
+    return work;
+}
+
+} // namespace
+
+Outcome show_plan(const Wanted& wanted, const ShowPlan& command, const Surroundings& around)
+{
+    if (command.tries_ports) {
+        return {.text = try_ports_here(wanted.config, own_name(wanted.config, around.host))};
+    }
+    if (command.is_of_this_host) {
+        return {.text = report_of_this_host(wanted, around.host, around.preflight)};
+    }
+    auto by_ssh = command.reports.empty()
+                      ? find_work_left(wanted, around, command.is_verbose || command.json)
+                      : std::nullopt;
+    const auto work =
+        by_ssh ? Result(*std::move(by_ssh)) : work_by_reports(wanted, command, around);
+    if (!work) {
+        return with_json_failure(failed(work.error()), command.json);
+    }
+    auto plan = work->plan;
+    plan.text = work->text;
+    plan.obstacles = work->obstacles;
     Outcome outcome{
         .text = plan.text,
         .messages = plan.obstacles,
@@ -77,15 +102,14 @@ show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Preflig
     for (const auto& line : plan.before_apply) {
         outcome.text += cat("before \"mmm_config apply\", on ", line, "\n");
     }
-    for (const auto& line : plan.warnings) {
-        outcome.messages.push_back(cat("warning: ", line));
-    }
+    outcome.messages.append_range(work->warnings);
     if (command.json) {
         outcome.text = Json::object({{"take_over", plan.is_take_over},
                                      {"primary", Json::text_or_null(plan.primary)},
                                      {"obstacles", plan.obstacles},
                                      {"before_apply", plan.before_apply},
                                      {"warnings", plan.warnings},
+                                     {"changes", work->changes},
                                      {"text", plan.text}})
                            .line();
     }

@@ -3,13 +3,12 @@
 // Looks at all hosts before any of them is changed, for "mmm_config plan".
 #pragma once
 
-#include "mmm-compat/mmm_config/apply.h"
+#include "mmm-compat/mmm_config/run_command.h"
 
 namespace mmm::config_tool {
 
 /// The other hosts report by ssh, unless the command names files with their reports. Fails if
 /// "host" or "apply" would refuse.
-Outcome
-show_plan(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Preflight& preflight);
+Outcome show_plan(const Wanted& wanted, const ShowPlan& command, const Surroundings& around);
 
 } // namespace mmm::config_tool

@@ -35,6 +35,23 @@ std::string score_of_primary_id()
     return cat(model::take_over_pin, "-primary");
 }
 
+/// Without the hosts that wait for their data, whose servers cannot run.
+Result<model::MmmView> read_roles_with_data(ConfigCluster& cluster)
+{
+    const auto cib = cluster.read_cib();
+    const auto configuration = cib ? cluster::parse_cib(*cib) : cib.error();
+    const auto status = configuration ? cluster.read_status() : configuration.error();
+    RETURN_IF_ERROR(status);
+    auto roles = model::view_roles({*status, *configuration}, model::database_id);
+    if (roles) {
+        std::erase_if(roles->hosts, [&](const model::Host& host) {
+            return !configuration->permanent(host.name, model::attribute_name("mmm-joining"))
+                        .empty();
+        });
+    }
+    return roles;
+}
+
 class TakeOver {
 public:
     TakeOver(const TakeOverMeans& means, std::string primary)
@@ -215,35 +232,11 @@ private:
         return {};
     }
 
-    /// Without the hosts that wait for their data, whose servers cannot run.
-    Result<model::MmmView> read_roles()
-    {
-        const auto cib = cluster_.read_cib();
-        const auto configuration = cib ? cluster::parse_cib(*cib) : cib.error();
-        const auto status = configuration ? cluster_.read_status() : configuration.error();
-        RETURN_IF_ERROR(status);
-        auto roles = model::view_roles({*status, *configuration}, database_.id);
-        if (roles) {
-            std::erase_if(roles->hosts, [&](const model::Host& host) {
-                return !configuration->permanent(host.name, model::attribute_name("mmm-joining"))
-                            .empty();
-            });
-        }
-        return roles;
-    }
+    Result<model::MmmView> read_roles() { return read_roles_with_data(cluster_); }
 
     Result<std::vector<std::string>> read_doubted_hosts()
     {
-        const auto roles = read_roles();
-        RETURN_IF_ERROR(roles);
-        std::vector<std::string> names;
-        for (const auto& host : roles->hosts) {
-            // A delayed or filtered slave cannot be equal, and never becomes the writer.
-            if (host.has_inherited_data() && host.running && host.bystander.empty()) {
-                names.push_back(host.name);
-            }
-        }
-        return names;
+        return read_uncompared_hosts(cluster_);
     }
 
     /// Pacemaker would take the readers' addresses from a host that is not ONLINE yet.
@@ -328,6 +321,26 @@ private:
 };
 
 } // namespace
+
+std::string writer_of(ConfigCluster& cluster)
+{
+    const auto roles = read_roles_with_data(cluster);
+    return roles ? roles->writer() : "";
+}
+
+Result<std::vector<std::string>> read_uncompared_hosts(ConfigCluster& cluster)
+{
+    const auto roles = read_roles_with_data(cluster);
+    RETURN_IF_ERROR(roles);
+    std::vector<std::string> names;
+    for (const auto& host : roles->hosts) {
+        // A delayed or filtered slave cannot be equal, and never becomes the writer.
+        if (host.has_inherited_data() && host.running && host.bystander.empty() && !host.promoted) {
+            names.push_back(host.name);
+        }
+    }
+    return names;
+}
 
 std::string primary_in_take_over(const model::ClusterDescription& current)
 {

@@ -46,4 +46,10 @@ Result<> finish_take_over(const TakeOverMeans& means, const std::string& primary
 /// Compares the replicas that came with data. Errors: one of them was not found equal.
 Result<> compare_inherited_data(const TakeOverMeans& means, const std::string& primary);
 
+/// The replicas whose data is older than the cluster, and has not been found equal to the writer's.
+Result<std::vector<std::string>> read_uncompared_hosts(ConfigCluster& cluster);
+
+/// Empty if the cluster has no writer, or cannot be read.
+std::string writer_of(ConfigCluster& cluster);
+
 } // namespace mmm::config_tool

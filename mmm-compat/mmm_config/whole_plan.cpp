@@ -3,10 +3,12 @@
 #include "mmm-compat/mmm_config/whole_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/copies/copy_way.h"
 #include "lib/tools/model/copies/transfer_look.h"
 #include "lib/tools/model/copies/transfer_state.h"
+#include "lib/tools/setup/inherited_settings.h"
 #include "lib/tools/setup/take_over_plan.h"
 
 #include <algorithm>
@@ -14,6 +16,54 @@
 namespace mmm::config_tool {
 
 namespace {
+
+void add_line(std::string_view line, WholePlan& plan)
+{
+    plan.text += cat(line, "\n");
+    plan.summary += cat(line, "\n");
+}
+
+/// Tells where a new host cannot have the writer's configuration.
+void check_inheritance(
+    const Reports& reports, const std::string& writer, const std::string& name, WholePlan& plan)
+{
+    const auto theirs = reports.at(writer).value_or({});
+    const auto own = reports.at(name).value_or({});
+    if (!theirs.contains("caches") || !own.contains("memory")) {
+        return;
+    }
+    plan.models[name] = writer;
+    model::ServerOptions caches;
+    const auto& rows = theirs.at("caches");
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        caches[rows.text(row, "Variable_name")] = rows.text(row, "Value");
+    }
+    const auto bytes_in = [](const std::string& text) {
+        return parse_number<std::uint64_t>(text).value_or(0);
+    };
+    const auto memory = bytes_in(join(values_of(own, "memory"), ""));
+    for (const auto& [cache, size] : caches_that_fit(caches, memory)) {
+        add_line(
+            formatted(
+                "  {} has only {} of memory, so there {}: {} -> {}",
+                name,
+                model::size_text(memory),
+                cache,
+                model::size_text(bytes_in(caches.at(cache))),
+                model::size_text(bytes_in(size))),
+            plan);
+    }
+    for (const auto& library : values_of(theirs, "plugins")) {
+        if (const auto there = values_of(own, "libraries");
+            !there.empty() && !contains(there, library)) {
+            plan.obstacles.push_back(formatted(
+                "{} uses the plugin {}, which {} lacks; install its package there first",
+                writer,
+                library,
+                name));
+        }
+    }
+}
 
 /// Adds what the host says of itself, and gives what the hosts' common plan needs.
 SurveyedHost add_host(const std::string& name, const Result<SurveyAnswers>& report, WholePlan& plan)
@@ -24,11 +74,19 @@ SurveyedHost add_host(const std::string& name, const Result<SurveyAnswers>& repo
     for (const auto& line : values_of(*report, "steps")) {
         plan.text += cat(line, "\n");
     }
+    // Version 0.7.0 reports no summary.
+    for (const auto& line : values_of(*report, report->contains("summary") ? "summary" : "steps")) {
+        plan.summary += cat(line, "\n");
+    }
     for (const auto& line : values_of(*report, "managers")) {
         plan.before_apply.push_back(cat(name, ": ", line));
     }
     if (!values_of(*report, "stopped").empty()) {
-        plan.text += cat(name, ":\n  its server does not run, so its steps are not known yet\n");
+        add_line(
+            says(report, "unprepared")
+                ? "  further steps are known once its server runs"
+                : cat(name, ":\n  its server does not run, so its steps are not known yet"),
+            plan);
         return {name, Error{Errc::unreachable, "its server does not run; start it"}};
     }
     for (const auto& line : values_of(*report, "refusal")) {
@@ -105,19 +163,32 @@ WholePlan plan_all(const model::MmmConfig& config, const Reports& reports)
     plan.is_take_over = !plan.has_database && needs_take_over(config, hosts);
     if (!plan.is_take_over) {
         check_copies(reports, plan.has_database ? members : split(""), joining, plan);
+        const auto writer = std::ranges::find_if(hosts, [&](const SurveyedHost& host) {
+            return contains(members, host.name) && host.server && !host.server->facts.read_only;
+        });
+        for (const auto& name : plan.has_database&& writer != hosts.end() ? joining : split("")) {
+            check_inheritance(reports, writer->name, name, plan);
+        }
         return plan;
     }
     const auto take_over = plan_take_over(config, hosts, Preparation::to_come);
     plan.primary = take_over.primary;
-    plan.text += take_over.lines.empty() ? "" : "then \"mmm_config apply\", without a restart:\n";
+    if (!take_over.lines.empty()) {
+        add_line("then the cluster takes over the running servers:", plan);
+    }
     for (const auto& line : take_over.lines) {
+        // An indented line gives the details of the line before it.
         plan.text += cat("  ", line, "\n");
+        plan.summary += line.starts_with(' ') ? "" : cat("  ", line, "\n");
     }
     add_new(plan.obstacles, take_over.obstacles);
     auto sources = take_over.replicas;
     sources.insert(sources.begin(), take_over.primary);
     check_copies(reports, sources, take_over.empty_hosts, plan);
     plan.warnings = take_over.warnings;
+    for (const auto& name : take_over.empty_hosts) {
+        check_inheritance(reports, take_over.primary, name, plan);
+    }
     return plan;
 }
 

@@ -5,6 +5,7 @@
 
 #include "mmm-compat/mmm_config/host_reports.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,12 @@ struct WholePlan {
     bool is_take_over = false;
     std::string primary = {};
     std::string text = {};
+    std::string summary = {}; ///< the part of `text` that an operator must read
     std::vector<std::string> obstacles = {};
     std::vector<std::string> before_apply = {}; ///< may stay while the hosts are prepared
     std::vector<std::string> warnings = {};
+    /// By the name of a new host: the writer whose configuration it gets.
+    std::map<std::string, std::string> models = {};
 };
 
 /// `reports` has an entry for each host.

@@ -7,7 +7,7 @@
 
 namespace mmm::transfer {
 
-/// Adds config_tool::lines_like_writer() to the option file of "mmm_config host". Does nothing on
+/// Adds the writer's settings and plugins to the option file of "mmm_config host". Does nothing on
 /// any other host, and on one without that file. Again does no harm.
 Result<> take_writers_settings(const Order& order);
 

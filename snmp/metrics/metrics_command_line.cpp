@@ -3,6 +3,7 @@
 #include "snmp/metrics/metrics_command_line.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/command/command_frame.h"
 
 #include <string_view>
@@ -13,13 +14,15 @@ namespace {
 
 using Kind = MetricsCommand::Kind;
 
-/// Nobody is asked who they are there, so only this host may connect.
+/// No password is asked for, so a bare port does not mean all addresses.
 Result<> set_listen(MetricsCommand& command, std::string_view value)
 {
     const auto endpoint = http::parse_endpoint(value);
-    if (!endpoint || !endpoint->address || !net::is_loopback(*endpoint->address)) {
-        return command::wrong_usage(cat(
-            "--listen=\"", value, "\" must be a loopback address with a port (127.0.0.1:PORT)"));
+    if (!endpoint || !endpoint->address) {
+        return command::wrong_usage(formatted(
+            "--listen=\"{}\" must be an IP address with a port, such as 127.0.0.1:9867 or "
+            "192.168.0.65:9867",
+            value));
     }
     command.kind = Kind::listen;
     command.endpoint = *endpoint;
@@ -43,7 +46,7 @@ parse_metrics_command(const std::vector<std::string>& arguments, const std::stri
     const auto& output =
         program.add("--output", &parsed.file, "replace this file with the metrics");
     const auto& listen = program.add(
-        "--listen", &endpoint, "serve the status page and /metrics at this loopback ADDRESS:PORT");
+        "--listen", &endpoint, "serve the status page and /metrics at this ADDRESS:PORT");
     program.add("--max-age", &max_age, "seconds for which the cluster's state is cached");
     const auto& table =
         program.add("--table", &wants_table, "print what each metric means, in Markdown");

@@ -18,7 +18,7 @@ struct MetricsCommand {
     Kind kind = Kind::print;
     std::string resource;
     std::string file;
-    http::Endpoint endpoint; ///< on the loopback interface
+    http::Endpoint endpoint;
     std::chrono::seconds max_age{5};
     std::string text; ///< help or version: to be printed, and nothing else done
 };

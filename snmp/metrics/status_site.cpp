@@ -37,14 +37,14 @@ http::Response page_response(unsigned status, std::string_view type, std::string
          {"Referrer-Policy", "no-referrer"}}};
 }
 
-/// Any web site can point a name of its own at 127.0.0.1 (DNS rebinding), and a browser would then
+/// Any web site can point a name of its own at this host (DNS rebinding), and a browser would then
 /// let that site read the status. `host` is the header Host, which only old clients leave out.
-bool names_loopback(std::string_view host)
+bool is_safe_host_header(std::string_view host)
 {
     const auto name =
         host.starts_with('[') ? host.substr(1, host.find(']') - 1) : host.substr(0, host.find(':'));
     const auto address = net::parse_ip_address(name);
-    return host.empty() || to_lower(name) == "localhost" || (address && net::is_loopback(*address));
+    return host.empty() || to_lower(name) == "localhost" || address.has_value();
 }
 
 Json page_table(const model::StatusView& view)
@@ -131,8 +131,9 @@ http::Response answer_for_page(const http::Request& request, const Documents& as
         return page_response(
             404, "text/plain", "the status page is at /, and the metrics are at /metrics\n");
     }
-    if (!names_loopback(request.host)) {
-        return page_response(403, "text/plain", "open the status page at localhost or 127.0.0.1\n");
+    if (!is_safe_host_header(request.host)) {
+        return page_response(
+            403, "text/plain", "open the status page by an IP address, or at localhost\n");
     }
     if (path == "/status.json") {
         return page_response(200, "application/json", ask(Document::status));

@@ -50,7 +50,7 @@ class APrimaryOfItsOwnKind(RunningSite):
         status, told = self.told("M1", *APPLY)
         self.shell("M1", "mv plain .my.cnf")
         self.assertEqual(status, 0, told)
-        self.assertRegex(told, "it also gets M1's .*max_connections")
+        self.assertRegex(told, "gets a copy of the data, accounts, settings and plugins")
         self.assert_is_taken_over(early, before)
 
 

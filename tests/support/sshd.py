@@ -28,6 +28,13 @@ if [ ! -e /run/sshd.pid ]; then
     timeout 30 sh -c 'until [ -s /run/sshd.pid ]; do sleep 0.05; done' || { cat /var/log/sshd.log >&2; exit 1; }
 fi
 """
+# A site that forbids root's login. Its administrator has a key, but has not yet seen the other hosts' keys.
+ADD_ADMINISTRATOR = """
+useradd --create-home --home-dir /run/dba --shell /bin/sh --password '*' dba
+echo 'dba ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/dba
+echo 'PermitRootLogin no' >/etc/ssh/sshd_config.d/site.conf
+runuser -u dba -- sh -ec 'mkdir -m 700 ~/.ssh; cd ~/.ssh; ssh-keygen -q -t ed25519 -N "" -f id_ed25519; cat *.pub'
+"""
 STOP = """
 if [ -e /run/sshd.pid ]; then kill "$(cat /run/sshd.pid)"; fi
 while [ -e /run/sshd.pid ]; do sleep 0.05; done
@@ -59,3 +66,15 @@ def give_ssh(test: ClusterTest, *clients: str) -> None:
     test.addCleanup(_stop_sshd, test)
     for node in addresses:
         test.run_on(node, "sh", "-ec", START, "sh", known_hosts, authorized_keys)
+
+
+def give_ssh_with_sudo(test: ClusterTest) -> None:
+    """Until the test ends, the user dba can log in between all nodes, once it has accepted their host keys."""
+    keys = ""
+    for node in _running_nodes():
+        test.run_on(node, "sh", "-ec", CONFIGURE)
+        keys += test.run_on(node, "sh", "-ec", ADD_ADMINISTRATOR)
+    test.addCleanup(_stop_sshd, test)
+    for node in _running_nodes():
+        test.run_on(node, "runuser", "-u", "dba", "--", "sh", "-ec", 'echo "$1" >~/.ssh/authorized_keys', "sh", keys)
+        test.run_on(node, "sh", "-ec", START, "sh", "", "")

@@ -214,7 +214,9 @@ std::string sql_string(std::string_view text)
 {
     std::string quoted = "'";
     for (const char letter : text) {
-        quoted.append(letter == '\'' || letter == '\\' ? 2 : 1, letter);
+        // A script has one statement in each line.
+        quoted +=
+            letter == '\n' ? "\\n" : std::string(letter == '\'' || letter == '\\' ? 2 : 1, letter);
     }
     return quoted + "'";
 }

@@ -61,17 +61,6 @@ ServerOptions by_main_names(const ServerOptions& options, const ServerOptions& v
     return found;
 }
 
-std::vector<std::string> options_named_in(std::string_view option_file)
-{
-    constexpr std::string_view loose = "loose_";
-    std::vector<std::string> names;
-    for (const auto& line : split(option_file, "\n")) {
-        const auto name = line.substr(0, line.find_first_of(" ="));
-        names.push_back(main_name(name.substr(name.starts_with(loose) ? loose.size() : 0)));
-    }
-    return names;
-}
-
 std::string value_for_display(const std::string& name, std::string_view value)
 {
     return is_harmless_setting(name, value) ? cat("\"", printable(value), "\"") : "(secret)";
@@ -94,30 +83,49 @@ bool is_worth_a_line(const RunningSettings& running, const std::string& name)
            origin_of(running, name) != "persisted";
 }
 
-/// The table at the end of `mysqld --verbose --help`.
-ServerOptions compiled_defaults(std::string_view help)
+/// MariaDB and MySQL 8 show the character set "utf8" by its full name.
+std::string with_short_charset(std::string value)
 {
-    ServerOptions defaults;
+    constexpr std::string_view full = "utf8mb3";
+    return value.starts_with(full) ? value.replace(0, full.size(), "utf8") : value;
+}
+
+} // namespace
+
+std::vector<std::string> options_named_in(std::string_view option_file)
+{
+    constexpr std::string_view loose = "loose_";
+    std::vector<std::string> names;
+    for (const auto& line : split(option_file, "\n")) {
+        const auto name = line.substr(0, line.find_first_of(" ="));
+        names.push_back(
+            option_of_variable(name.substr(name.starts_with(loose) ? loose.size() : 0)));
+    }
+    return names;
+}
+
+ServerOptions values_in_help(std::string_view help)
+{
+    ServerOptions values;
     const auto table = help.substr(std::min(help.find("\n--------"), help.size()));
     for (const auto& line : split(table.substr(0, table.find("\n\n")), "\n")) {
         auto name = line.substr(0, line.find(' '));
         const auto value = trim(std::string_view(line).substr(name.size()));
         std::ranges::replace(name, '-', '_');
-        defaults[main_name(name)] = value == "(No default value)" ? "" : value;
+        values[option_of_variable(name)] = value == "(No default value)" ? "" : value;
     }
-    if (!defaults.empty()) {
-        defaults["time_zone"] = "SYSTEM";
+    if (const auto zone = values.find("default_time_zone");
+        zone != values.end() && zone->second.empty()) {
+        zone->second = "SYSTEM";
     }
-    return defaults;
+    return values;
 }
-
-} // namespace
 
 /// A server completes what an option says: a path, a name without a value, or some of its switches.
 bool is_in_force(std::string_view option, std::string_view variable)
 {
-    const auto wanted = shown_value(option);
-    const auto now = shown_value(variable);
+    const auto wanted = with_short_charset(shown_value(option));
+    const auto now = with_short_charset(shown_value(variable));
     if (wanted == now || (option == "ON" && !now.empty() && now != "0")) {
         return true;
     }
@@ -157,14 +165,14 @@ command_without_files(const std::string& program, const std::vector<std::string>
 
 RunningSettings without_defaults(RunningSettings running, std::string_view help)
 {
-    const auto defaults = compiled_defaults(help);
+    const auto defaults = values_in_help(help);
     std::erase_if(running.origins, [&](const auto& origin) {
         const auto& name = origin.first;
         if (defaults.empty() || origin.second == "persisted" || !running.variables.contains(name)) {
             return false;
         }
         // The options of components are missing, too; their names have a dot.
-        const auto compiled = defaults.find(main_name(name));
+        const auto compiled = defaults.find(option_of_variable(name));
         return compiled == defaults.end()
                    ? origin.second == "statement" && !name.contains('.')
                    : shown_value(compiled->second) == shown_value(running.variables.at(name));
@@ -191,7 +199,10 @@ std::string origins_statement(const ServerSeries& series)
 }
 
 std::vector<std::string> changes_at_next_start(
-    const RunningSettings& running, const ServerOptions& in_files, std::string_view own_file)
+    const RunningSettings& running,
+    const ServerOptions& in_files,
+    std::string_view own_file,
+    const ServerOptions& after_start)
 {
     const auto options = by_main_names(in_files, running.variables);
     const auto own = options_named_in(own_file);
@@ -205,8 +216,11 @@ std::vector<std::string> changes_at_next_start(
             option != options.end() && parse_number<std::uint8_t>(option->second) &&
             !parse_boolean(value) && value.find_first_of("0123456789") == std::string::npos &&
             origin_of(running, name) != "statement";
-        if (differs && !is_by_number && is_worth_a_line(running, name) &&
-            !contains(own, main_name(name))) {
+        const auto coming = after_start.find(option_of_variable(name));
+        const bool stays =
+            coming != after_start.end() && shown_value(coming->second) == shown_value(value);
+        if (differs && !stays && !is_by_number && is_worth_a_line(running, name) &&
+            !contains(own, option_of_variable(name))) {
             lines.push_back(cat(
                 name,
                 " is ",
@@ -256,9 +270,21 @@ std::string variable_of_option(const std::string& option, const ServerOptions& v
     return found == variables.end() ? "" : found->first;
 }
 
+SwitchedVariable switched_variable(const std::string& option, const ServerOptions& variables)
+{
+    const auto prefix = option.substr(0, option.find('_') + 1);
+    auto name = variable_of_option(option, variables);
+    if (!name.empty() || !contains(split("skip_ disable_ enable_"), prefix)) {
+        return {std::move(name)};
+    }
+    return {
+        variable_of_option(option.substr(prefix.size()), variables),
+        prefix == "enable_" ? "ON" : "OFF"};
+}
+
 std::string option_of_variable(const std::string& variable)
 {
-    return variable == "time_zone" ? "default_time_zone" : main_name(variable);
+    return main_name(variable) == "time_zone" ? "default_time_zone" : main_name(variable);
 }
 
 } // namespace mmm::model

@@ -6,6 +6,7 @@
 #include "lib/model/server/server_version.h"
 #include "lib/model/server/waiting_settings.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,8 +36,18 @@ RunningSettings without_defaults(RunningSettings running, std::string_view help)
 
 /// A line for each variable that differs from the option files, or that has a value which they do
 /// not give it any more. `own_file` is mmm-ha's option file, whose settings are left out.
+/// `after_start` is values_in_help() with those files, if that is known.
 std::vector<std::string> changes_at_next_start(
-    const RunningSettings& running, const ServerOptions& in_files, std::string_view own_file);
+    const RunningSettings& running,
+    const ServerOptions& in_files,
+    std::string_view own_file,
+    const ServerOptions& after_start = {});
+
+/// The table at the end of `mysqld --verbose --help`, by option_of_variable().
+ServerOptions values_in_help(std::string_view help);
+
+/// The options that the lines of an option file set, by option_of_variable().
+std::vector<std::string> options_named_in(std::string_view option_file);
 
 /// A digest for each variable that has the value which the option files give it.
 std::vector<std::string>
@@ -49,6 +60,14 @@ set_at_run_time(const RunningSettings& running, const std::vector<std::string>& 
 
 /// The variable that an option sets, among those of a server; empty if it has none.
 std::string variable_of_option(const std::string& option, const ServerOptions& variables);
+
+struct SwitchedVariable {
+    std::string name;                      ///< empty if the server has none
+    std::optional<std::string> value = {}; ///< if the option's prefix gives one
+};
+
+/// Like variable_of_option(), but it also understands "skip_", "disable_" and "enable_".
+SwitchedVariable switched_variable(const std::string& option, const ServerOptions& variables);
 
 /// The option that sets a variable.
 std::string option_of_variable(const std::string& variable);

@@ -11,13 +11,6 @@ namespace mmm::model {
 
 namespace {
 
-bool adds_up(std::string_view option)
-{
-    return option == "plugin_load_add" || option.starts_with("replicate_") ||
-           option == "binlog_do_db" || option == "binlog_ignore_db" ||
-           option == "performance_schema_instrument";
-}
-
 /// `word` is without its dashes. False if it is no option.
 bool add_option(std::string_view word, OptionList& options)
 {
@@ -73,6 +66,14 @@ std::optional<std::string> last_value(const OptionList& options, std::string_vie
         }
     }
     return found;
+}
+
+bool adds_up(std::string_view option)
+{
+    return option == "plugin_load_add" || option.starts_with("replicate_") ||
+           option == "binlog_do_db" || option == "binlog_ignore_db" || option == "ignore_db_dir" ||
+           option == "ignore_db_dirs" || option == "performance_schema_instrument" ||
+           option == "optimizer_switch";
 }
 
 ServerOptions by_name(const OptionList& options)

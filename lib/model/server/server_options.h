@@ -32,6 +32,9 @@ std::optional<std::string> last_value(const OptionList& options, std::string_vie
 /// Keyed by the name of the option or variable.
 using ServerOptions = std::map<std::string, std::string, std::less<>>;
 
+/// True for a cumulative option: each of its lines counts.
+bool adds_up(std::string_view option);
+
 /// The last value wins, except for cumulative options.
 ServerOptions by_name(const OptionList& options);
 

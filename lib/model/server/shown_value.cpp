@@ -24,6 +24,7 @@ std::string shown_value(std::string_view value)
     if (text.contains('.') && text.find_first_not_of("0123456789.") == std::string::npos) {
         text.erase(text.find_last_not_of('0') + 1);
         text.resize(text.size() - (text.ends_with('.') ? 1 : 0));
+        text.insert(0, text.starts_with('.') ? "0" : "");
     }
     return text;
 }

@@ -15,7 +15,7 @@ namespace mmm::model {
 
 namespace {
 
-/// The hosts' clocks do not tick quite alike, and the kernel rounds a time-out up.
+/// The hosts' clocks do not tick quite alike, and the kernel counts a time-out in ticks.
 constexpr std::int64_t clock_margin_ms = 30;
 /// A host that has been silent for so long before its loss may have been stopped and started with a
 /// version that keeps no lease.

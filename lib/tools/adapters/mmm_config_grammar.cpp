@@ -1,12 +1,15 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/saved_text.h"
 #include "lib/base/text.h"
+#include "lib/config/option_file.h"
 #include "lib/tools/adapters/mmm_config_file.h"
 #include "lib/tools/model/mmm_files/typed_value.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -16,6 +19,9 @@ namespace {
 
 using model::mmm_blanks;
 using model::MmmSection;
+
+/// Pacemaker supports no more nodes.
+constexpr int most_hosts = 32;
 
 bool is_name(std::string_view text)
 {
@@ -154,7 +160,11 @@ private:
     void read_line(std::string_view whole)
     {
         const auto line = trim(whole, mmm_blanks);
-        if (line.empty() || line.front() == '#') {
+        // "mmm_config new" joins MMM's files, each behind a comment with its path.
+        is_from_mmm_ = is_from_mmm_ || (line.starts_with("# /") && line.contains("/mmm_") &&
+                                        line.ends_with(".conf"));
+        const bool is_of_server = in_section_ && section_ == MmmSection::server;
+        if (line.empty() || line.front() == '#' || (is_of_server && line.front() == ';')) {
             return;
         }
         if (line.front() == '<') {
@@ -241,10 +251,55 @@ private:
             word_ = std::string(tag.word);
             name_ = std::string(tag.name);
             add({}, {});
+            check_new_section();
         }
         in_section_ = !tag.empty;
         told_stray_ = false;
         opened_ = line_;
+    }
+
+    /// MMM's files override each other's lines on purpose, and cluster.conf may be made of them.
+    [[nodiscard]] bool refuses_repeats() const { return is_ours_ && !is_from_mmm_; }
+
+    void check_new_section()
+    {
+        const auto tag = cat("<", word_, name_.empty() ? "" : " ", name_, ">");
+        const auto [first, is_new] = first_lines_.try_emplace(tag, line_);
+        if (!is_new && refuses_repeats()) {
+            into_.errors.push_back(formatted(
+                "The section {} already begins on line {}; merge the two, or correct the name, {}",
+                tag,
+                first->second,
+                place()));
+        }
+        hosts_ += is_new && section_ == MmmSection::host && name_ != "default" ? 1 : 0;
+        if (hosts_ > most_hosts) {
+            into_.errors.push_back(formatted(
+                "A cluster can have at most {} hosts, and there is one more {}",
+                most_hosts,
+                place()));
+            ended_ = true;
+        }
+    }
+
+    /// False if the section has that directive already, with another value.
+    bool check_new_directive(std::string_view name, std::string_view value)
+    {
+        const auto key = cat(in_section_ ? opened_ : 0, " ", name);
+        const auto [first, is_new] = first_values_.try_emplace(key, line_, std::string(value));
+        if (is_new || first->second.second == value) {
+            return true;
+        }
+        const auto type =
+            model::find_mmm_directive(in_section_ ? section_ : MmmSection::top, name)->type;
+        const bool is_list = type == model::MmmType::addresses || type == model::MmmType::names;
+        into_.errors.push_back(formatted(
+            "The value of {} contradicts line {}; {}, {}",
+            name,
+            first->second.first,
+            is_list ? "put all items on one line" : "keep one of the two",
+            place()));
+        return false;
     }
 
     void read_directive(std::string_view line, bool has_value)
@@ -258,7 +313,10 @@ private:
         has_value = has_value || has_sign;
         const auto section = in_section_ ? section_ : MmmSection::top;
         if (section == MmmSection::server && known_) {
-            read_server_option(name, has_value && (has_sign || !value.empty()) ? value : "ON");
+            read_server_option(
+                name,
+                has_value && (has_sign || !value.empty()) ? value : "ON",
+                has_sign || value.starts_with('='));
         } else if (!is_name(name) || !has_value) {
             wrong_line(why_no_directive(name, has_value));
         } else if (!in_section_ && name == "include") {
@@ -281,17 +339,19 @@ private:
     }
 
     /// As my.cnf has it. The server itself is asked whether it knows the name and the value.
-    void read_server_option(std::string name, std::string_view text)
+    void read_server_option(std::string name, std::string_view text, bool has_sign)
     {
         std::ranges::replace(name, '-', '_');
-        auto value = text.starts_with("= ") || text == "=" ? trim(text.substr(1)) : text;
-        const bool has_quotes = value.starts_with('"') || value.starts_with('\'');
-        const auto end = has_quotes ? value.rfind(value.front()) : 0;
-        const auto rest = has_quotes ? trim(value.substr(end + 1)) : "";
-        value = has_quotes ? value.substr(1, end - 1) : model::without_comment(value);
+        const auto written = text.starts_with("= ") || text == "=" ? trim(text.substr(1)) : text;
+        auto groups = parse_option_file(cat("[server]\nvalue=", written)).value_or({});
+        const auto value = written.starts_with('#') && !has_sign ? "ON" : groups["server"]["value"];
+        const bool has_quotes = written.starts_with('"') || written.starts_with('\'');
         if (!std::ranges::all_of(split(name, "."), is_name) || name.empty()) {
             wrong_line(find_look_alike(name));
-        } else if (has_quotes && (end == 0 || !(rest.empty() || rest.starts_with('#')))) {
+        } else if (
+            has_quotes && value.starts_with(written.front()) &&
+            !written.substr(1).starts_with('\\')) {
+            // The server would take the quote for a part of the value.
             wrong_line("a quote that is not closed at the end of the value");
         } else if (const auto look_alike = find_look_alike(value); !look_alike.empty()) {
             wrong_line(look_alike);
@@ -352,20 +412,12 @@ private:
                     place()));
             return;
         }
-        // MMM's files override each other's lines on purpose, and cluster.conf may be made of them.
-        const auto earlier =
-            std::ranges::find_if(into_.assignments, [&](const model::MmmAssignment& each) {
-                return row.is_ours && !in_section_ && each.directive == row.name &&
-                       each.value != typed->value;
-            });
-        if (earlier != into_.assignments.end()) {
-            into_.errors.push_back(
-                cat("The value of ",
-                    row.name,
-                    " contradicts line ",
-                    earlier->line,
-                    "; keep one of the two, ",
-                    place()));
+        for (const auto& each : into_.assignments) { // an included file may have it
+            if (row.is_ours && !in_section_ && each.directive == row.name) {
+                first_values_.try_emplace(cat("0 ", row.name), each.line, each.value);
+            }
+        }
+        if ((row.is_ours || refuses_repeats()) && !check_new_directive(row.name, typed->value)) {
             return;
         }
         add(row.name, typed->value);
@@ -379,6 +431,9 @@ private:
         // A password may have any characters, so it is never changed.
         if (is_ours_ && !model::is_mmm_secret(row.name)) {
             read_typed_value(row, value);
+            return;
+        }
+        if (refuses_repeats() && !check_new_directive(row.name, value)) {
             return;
         }
         const auto odd = row.taken_over ? what_is_odd(value) : std::string_view{};
@@ -414,6 +469,10 @@ private:
     bool in_section_ = false;
     bool known_ = true; ///< the section may be there
     bool ended_ = false;
+    bool is_from_mmm_ = false;
+    int hosts_ = 0;
+    std::map<std::string, int> first_lines_; ///< of the sections
+    std::map<std::string, std::pair<int, std::string>> first_values_;
     bool included_ = false;   ///< another file stands for the line
     bool told_stray_ = false; ///< a line of a section whose beginning is missing
     MmmSection section_ = MmmSection::top;

@@ -6,13 +6,12 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/db/cluster_authority.h"
-#include "lib/db/login_paths.h"
 #include "lib/model/server/account_statements.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 #include "lib/tools/setup/host_plan.h"
-#include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/machine_look.h"
+#include "lib/tools/setup/running_server.h"
 
 #include <algorithm>
 
@@ -99,21 +98,21 @@ find_sessions(const AccountLook& look, const std::vector<std::string>& members)
             "NOT LIKE 'localhost:%' AND USER IN (",
             users_in_sql(look.config),
             ")");
-    const auto login = agent_login(look.config);
-    RETURN_IF_ERROR(login);
+    const auto agent = agent_account(look.config);
+    RETURN_IF_ERROR(agent);
     std::vector<AccountSession> sessions;
     for (const auto& server : look.config.hosts) {
         // Another server may be down or not prepared yet; "mmm_config host" asks it there.
-        const auto answer =
+        const auto rows =
             server.name() == look.name
-                ? look.ask(statement)
-                : ask_over_network(look.host, look.client, server, *login, statement).value_or("");
-        RETURN_IF_ERROR(answer);
-        for (const auto& line : split(*answer, "\n")) {
-            if (const auto cells = split(line, "\t"); cells.size() == 2) {
-                sessions.push_back(
-                    {cells[0], address_of_client(look, cells[1], members), server.name()});
-            }
+                ? ask_rows(look.host, look.root, statement)
+                : ask_rows(look.host, network_login(look.host, server, *agent), statement)
+                      .value_or({});
+        RETURN_IF_ERROR(rows);
+        for (std::size_t row = 0; row < rows->size(); ++row) {
+            const auto client = rows->at(row).back().value_or("");
+            sessions.push_back(
+                {rows->first_text(row), address_of_client(look, client, members), server.name()});
         }
     }
     return sessions;
@@ -121,16 +120,15 @@ find_sessions(const AccountLook& look, const std::vector<std::string>& members)
 
 Result<std::vector<std::string>> find_definers(const AccountLook& look)
 {
-    std::vector<std::string> questions;
-    for (const auto* table : {"VIEWS", "ROUTINES", "TRIGGERS", "EVENTS"}) {
-        questions.push_back(cat("SELECT DISTINCT DEFINER FROM information_schema.", table));
-    }
-    const auto answer = look.ask(join(questions, ";\n"));
-    RETURN_IF_ERROR(answer);
     std::vector<std::string> definers;
-    for (const auto& line : split(*answer, "\n")) {
-        const auto sign = line.rfind('@');
-        definers.push_back(account_name(line.substr(0, sign), line.substr(sign + 1)));
+    for (const auto* table : {"VIEWS", "ROUTINES", "TRIGGERS", "EVENTS"}) {
+        const auto found = ask_values(
+            look.host, look.root, cat("SELECT DISTINCT DEFINER FROM information_schema.", table));
+        RETURN_IF_ERROR(found);
+        for (const auto& definer : *found) {
+            const auto sign = definer.rfind('@');
+            definers.push_back(account_name(definer.substr(0, sign), definer.substr(sign + 1)));
+        }
     }
     return definers;
 }
@@ -144,7 +142,9 @@ Result<std::vector<TlsDemand>> find_demands(const AccountLook& look)
           {"SUBJECT", "x509_subject"}}) {
         parts += cat(", IF(", column, " = '', '', CONCAT(' ", word, " ', QUOTE(", column, ")))");
     }
-    const auto answer = look.ask(
+    const auto answer = ask_rows(
+        look.host,
+        look.root,
         cat("SELECT User, Host, CONCAT('REQUIRE', CASE ssl_type WHEN 'ANY' THEN ' SSL' WHEN 'X509' "
             "THEN ' X509' ELSE '' END",
             parts,
@@ -153,9 +153,11 @@ Result<std::vector<TlsDemand>> find_demands(const AccountLook& look)
             ")"));
     RETURN_IF_ERROR(answer);
     std::vector<TlsDemand> demands;
-    for (const auto& line : split(*answer, "\n")) {
-        if (const auto cells = split(line, "\t"); cells.size() == 3) {
-            demands.push_back({account_name(cells[0], cells[1]), cells[2]});
+    for (std::size_t row = 0; row < answer->size(); ++row) {
+        if (const auto& cells = answer->at(row); cells.size() == 3) {
+            demands.push_back(
+                {account_name(cells[0].value_or(""), cells[1].value_or("")),
+                 cells[2].value_or("")});
         }
     }
     return demands;
@@ -163,31 +165,20 @@ Result<std::vector<TlsDemand>> find_demands(const AccountLook& look)
 
 } // namespace
 
-Result<std::string> ask_over_network(
-    ThisHost& host,
-    const std::string& client,
-    const model::MmmValues& other,
-    const std::string& login,
-    std::string_view statement)
+ServerLogin
+network_login(ThisHost& host, const model::MmmValues& other, const model::MmmAccount& account)
 {
-    std::vector<std::string> argv{
-        std::string(db::without_login_paths),
-        client,
-        "--defaults-file=/dev/stdin",
-        cat("--host=", other.text("ip")),
-        cat("--port=", other.text("mysql_port")),
-        "--connect-timeout=2",
-        "--batch",
-        "--skip-column-names",
-        cat("--execute=", statement)};
+    ServerLogin login{.endpoint = {}, .account = {account.user, account.password}};
+    login.endpoint.address = other.text("ip");
+    login.endpoint.port = static_cast<unsigned>(other.number("mysql_port"));
+    login.endpoint.tls = db::Tls::preferred;
     // On a host outside a cluster the record may be left from an earlier one.
     if (host.exists(model::stored_path("verified-R", other.text("ip"))) &&
         host.exists(db::trusted_authorities) && present_cluster(host) == PresentCluster::real) {
-        argv.push_back(cat("--ssl-ca=", db::trusted_authorities));
-        argv.emplace_back(
-            client == "mariadb" ? "--ssl-verify-server-cert" : "--loose-ssl-mode=VERIFY_IDENTITY");
+        login.endpoint.tls = db::Tls::required;
+        login.endpoint.tls_ca = db::trusted_authorities;
     }
-    return host.run(argv, login);
+    return login;
 }
 
 Result<AccountUse>
@@ -228,10 +219,9 @@ Result<> record_account_addresses(ThisHost& host, const std::vector<std::string>
 std::vector<std::string> hosts_without_accounts_for(
     const model::MmmConfig& config, const std::vector<std::string>& joining, ThisHost& host)
 {
-    const auto installation = find_installation(host);
-    const auto login = agent_login(config);
+    const auto agent = agent_account(config);
     std::vector<std::string> lacking;
-    if (joining.empty() || !installation || !login) {
+    if (joining.empty() || !agent) {
         return lacking;
     }
     for (const auto& member : config.hosts) {
@@ -243,8 +233,8 @@ std::vector<std::string> hosts_without_accounts_for(
                     ") AND (",
                     model::sql_string(address),
                     " LIKE Host OR Host LIKE '%/%')");
-            return trim(ask_over_network(host, installation->client, member, *login, statement)
-                            .value_or("")) == "1";
+            return contains(
+                ask_values(host, network_login(host, member, *agent), statement).value_or({}), "1");
         };
         if (!contains(joining, member.name()) && std::ranges::any_of(joining, lacks_accounts)) {
             lacking.push_back(member.name());

@@ -3,30 +3,21 @@
 // Asks this host and the other hosts' servers who uses the cluster's accounts, and from where.
 #pragma once
 
+#include "lib/tools/model/mmm_files/mmm_accounts.h"
 #include "lib/tools/setup/member_accounts.h"
 #include "lib/tools/setup/this_host.h"
 
-#include <functional>
-
 namespace mmm::config_tool {
 
-/// Runs a statement as root on this host's server, and gives its rows as the client prints them.
-using AskServer = std::function<Result<std::string>(const std::string& statement)>;
-
-/// The same on a host's server, over the network. `login` is an option file.
-Result<std::string> ask_over_network(
-    ThisHost& host,
-    const std::string& client,
-    const model::MmmValues& other,
-    const std::string& login,
-    std::string_view statement);
+/// For a host's server, over the network.
+ServerLogin
+network_login(ThisHost& host, const model::MmmValues& other, const model::MmmAccount& account);
 
 struct AccountLook {
     const model::MmmConfig& config;
     ThisHost& host;
     std::string name; ///< of this host in the description
-    std::string client;
-    AskServer ask;
+    ServerLogin root;
     bool has_database = false; ///< the cluster of this host has it
 };
 

@@ -3,6 +3,7 @@
 #include "lib/tools/setup/application_effects.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/tools/setup/interim_settings.h"
 
@@ -81,6 +82,38 @@ bool changes_value(std::string_view variable, std::string_view now, std::string_
     return megabytes ? now != cat(*megabytes << 20U) : now != wanted;
 }
 
+struct SettingChange {
+    std::string line;
+    std::string variable;
+    std::string value;
+    std::string_view effect;
+    bool is_interim = false;
+};
+
+std::vector<SettingChange> noticeable_changes(const ServerInUse& server, std::string_view settings)
+{
+    std::vector<SettingChange> changes;
+    for (const auto& written : split(server.has_own_schemas ? settings : "", "\n")) {
+        const auto line = final_settings(written);
+        const auto words = split(line, " =");
+        // The take-over keeps the server's role, so these do no harm.
+        if (are_interim(written) && (line.starts_with("read_only") || line.starts_with("skip_"))) {
+            continue;
+        }
+        const auto* const found =
+            words.empty() ? setting_effects.end()
+                          : std::ranges::find(setting_effects, words[0], &SettingEffect::variable);
+        const auto value = words.size() > 1 ? words[1] : "";
+        if (found != setting_effects.end() && server.variables.contains(words[0]) &&
+            changes_value(words[0], value_in(server, words[0]), value)) {
+            const bool is_switch = value.empty() || words[0] == "log_bin";
+            changes.push_back(
+                {line, words[0], is_switch ? "ON" : value, found->effect, are_interim(written)});
+        }
+    }
+    return changes;
+}
+
 } // namespace
 
 std::vector<std::string> accounts_with_host_names(const ServerInUse& server)
@@ -102,23 +135,24 @@ std::vector<std::string>
 effects_on_application(const ServerInUse& server, std::string_view settings)
 {
     std::vector<std::string> lines;
-    for (const auto& written : split(server.has_own_schemas ? settings : "", "\n")) {
-        const auto line = final_settings(written);
-        const auto words = split(line, " =");
-        // The take-over keeps the server's role, so these do no harm.
-        if (are_interim(written) && (line.starts_with("read_only") || line.starts_with("skip_"))) {
-            continue;
-        }
-        const auto* const found =
-            words.empty() ? setting_effects.end()
-                          : std::ranges::find(setting_effects, words[0], &SettingEffect::variable);
-        if (found != setting_effects.end() && server.variables.contains(words[0]) &&
-            changes_value(words[0], value_in(server, words[0]), words.size() > 1 ? words[1] : "")) {
-            lines.push_back(
-                cat(line,
-                    are_interim(written) ? ", from \"mmm_config apply\" on: " : ": ",
-                    found->effect));
-        }
+    for (const auto& change : noticeable_changes(server, settings)) {
+        lines.push_back(
+            cat(change.line,
+                change.is_interim ? ", from \"mmm_config apply\" on: " : ": ",
+                change.effect));
+    }
+    return lines;
+}
+
+std::vector<std::string>
+changes_for_application(const ServerInUse& server, std::string_view settings)
+{
+    std::vector<std::string> lines;
+    for (const auto& change : noticeable_changes(server, settings)) {
+        const std::string before(value_in(server, change.variable));
+        const bool is_switched_on = before == "OFF" && change.value == "1";
+        lines.push_back(formatted(
+            "{}: {} -> {}", change.variable, before, is_switched_on ? "ON" : change.value));
     }
     return lines;
 }

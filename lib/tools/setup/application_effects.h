@@ -30,4 +30,8 @@ std::vector<std::string> accounts_with_host_names(const ServerInUse& server);
 std::vector<std::string>
 effects_on_application(const ServerInUse& server, std::string_view settings);
 
+/// The same settings, each as "sync_binlog: 0 -> 1".
+std::vector<std::string>
+changes_for_application(const ServerInUse& server, std::string_view settings);
+
 } // namespace mmm::config_tool

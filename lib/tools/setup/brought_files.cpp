@@ -40,6 +40,23 @@ FileDigests FileDigests::parse(std::string_view text)
     return digests;
 }
 
+std::vector<std::string> extras_in_use(ThisHost& host)
+{
+    std::vector<std::string> extras;
+    for (const auto& unit : split(units_of_a_host)) {
+        const auto file = cat("/etc/systemd/system/", unit, unit.contains('.') ? "" : ".service");
+        if (host.exists(file) && !host.read(file)) {
+            extras.push_back(cat("masked ", unit));
+        } else if (host.run({"systemctl", "is-enabled", "--quiet", unit})) {
+            extras.push_back(unit);
+        }
+    }
+    if (host.exists(schedule_of_backups)) {
+        extras.emplace_back(schedule_of_backups);
+    }
+    return extras;
+}
+
 HostFiles look_at_files(const model::MmmConfig& config, ThisHost& host)
 {
     const std::vector<std::string> own{
@@ -53,7 +70,8 @@ HostFiles look_at_files(const model::MmmConfig& config, ThisHost& host)
     const auto listed = host.run(split(
         cat("find ",
             shared_directory,
-            " -type f ! -name *.old ! -name *.pem ! -name *~ ! -name .* ! -name *.dpkg-* ! -name "
+            " -type f ! -name *.old ! -name *.new ! -name *.pem ! -name *~ ! -name .* ! -name "
+            "*.dpkg-* ! -name "
             "*.rpm* -exec sha256sum --zero {} +")));
     files.present = parse_checksums(listed.value_or(""));
     std::erase_if(files.present.by_name, [&](const auto& file) {

@@ -16,7 +16,9 @@ namespace mmm::config_tool {
 
 constexpr const char* shared_directory = "/etc/mmm-ha";
 
-/// They use these files. A machine that joins gets those that this host has enabled.
+constexpr const char* schedule_of_backups = "/etc/cron.d/mmm-backup";
+
+/// They use these files. The other hosts get those that this host has enabled.
 constexpr std::string_view units_of_a_host =
     "mmm-archive-logs.timer mmm-metrics.timer mmm-metrics-listener mmm-agentx mmm-alert mmm-health";
 
@@ -36,6 +38,10 @@ struct HostFiles {
     FileDigests present;
     FileDigests brought; ///< the record of the last "apply"
 };
+
+/// Those of units_of_a_host that are enabled or masked here, and schedule_of_backups if it exists.
+/// A masked unit has "masked " in front.
+std::vector<std::string> extras_in_use(ThisHost& host);
 
 HostFiles look_at_files(const model::MmmConfig& config, ThisHost& host);
 

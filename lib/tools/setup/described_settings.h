@@ -6,6 +6,7 @@
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/this_host.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,14 @@ std::vector<std::string> options_set_apart(const model::MmmConfig& config);
 Result<> try_described_settings(
     const model::MmmConfig& config, const HostSituation& situation, ThisHost& host);
 
+/// Has the server's program say which values the option files give it. Empty if that fails.
+model::ServerOptions ask_meaning_of_options(
+    const model::OptionList& options, const model::MmmValues& described, ThisHost& host);
+
+/// The same for the host's sections <server> alone.
+model::ServerOptions
+ask_meaning_of_described(const model::MmmConfig& config, const std::string& name, ThisHost& host);
+
 /// For the new settings, and for those that SET GLOBAL has changed since. Pure.
 std::vector<SetVariable>
 variables_to_set(const model::MmmConfig& config, const HostSituation& situation);
@@ -29,5 +38,14 @@ variables_to_set(const model::MmmConfig& config, const HostSituation& situation)
 /// Of the settings that a later option file overrides. Pure.
 std::vector<std::string>
 warnings_of_described(const model::MmmConfig& config, const HostSituation& situation);
+
+/// A line of the plan for each new setting that only a restart applies, since it has no variable.
+std::string
+settings_without_variable(const model::MmmConfig& config, const HostSituation& situation);
+
+/// A setting may be the reason why the server does not start, so the sections <server> are written
+/// without it. Empty if the option file has them already.
+std::optional<WriteSettings> settings_for_stopped_server(
+    const model::MmmConfig& config, const std::string& name, ThisHost& host);
 
 } // namespace mmm::config_tool

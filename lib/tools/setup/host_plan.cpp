@@ -3,6 +3,7 @@
 #include "lib/tools/setup/host_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/config/option_file.h"
 #include "lib/model/server/account_statements.h"
@@ -12,6 +13,7 @@
 #include "lib/model/server/shown_value.h"
 #include "lib/tools/setup/credentials_file.h"
 #include "lib/tools/setup/described_settings.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/server_in_use.h"
 #include "lib/tools/setup/settings_files.h"
@@ -95,6 +97,18 @@ std::string passwords_text(const HostAccounts& accounts, const HostSituation& si
     return credentials_text(all);
 }
 
+/// The other hosts have tried the agent's account before it existed. MySQL's connection_control
+/// would delay its first logins beyond their time limit, and forgets them when this is set.
+std::string ending_login_delays(const auto& variables)
+{
+    for (const auto& [name, value] : variables) {
+        if (name.contains("connection_control") && name.ends_with("failed_connections_threshold")) {
+            return formatted("SET GLOBAL {0} = @@GLOBAL.{0};\n", name);
+        }
+    }
+    return {};
+}
+
 /// Accounts that let their users in only get privileges: MySQL 5.7 may not know the plugin that
 /// would come with a password, and its hosts still log in here.
 Result<std::optional<HostStep>> step_for_accounts(
@@ -131,8 +145,11 @@ Result<std::optional<HostStep>> step_for_accounts(
     }
     if (!std::ranges::all_of(
             wanted, [](const WantedAccount& one) { return one.exists && one.is_right; })) {
-        return std::optional<HostStep>(
-            MakeAccounts{users, plan_account_change(situation.series, wanted, grants)});
+        grants += ending_login_delays(situation.server.variables);
+        return std::optional<HostStep>(MakeAccounts{
+            users,
+            plan_account_change(situation.series, wanted, grants),
+            std::ranges::all_of(wanted, &WantedAccount::exists)});
     }
     if (!situation.lacks_privileges) {
         return std::optional<HostStep>();
@@ -165,7 +182,7 @@ void add_monitoring_account(
         steps.emplace_back(
             MachineStep{
                 cat("write the monitoring's password into ", monitor_path),
-                split(cat("install -D -m 640 -o root -g haclient /dev/stdin ", monitor_path)),
+                replacing_file(monitor_path, "640", "haclient"),
                 file});
     }
     std::vector<std::string> dropped;
@@ -318,7 +335,7 @@ void add_changes_of_running_server(
     if (place.server_id != situation.server_id) {
         steps.emplace_back(
             ChangeRunningServer{
-                cat("change the server_id from ", situation.server_id, " to ", place.server_id),
+                formatted("set server_id: {} -> {}", situation.server_id, place.server_id),
                 {cat("SET GLOBAL server_id = ", place.server_id, ";\n")}});
     }
     if (auto statements = gtid_statements(server, place); !statements.empty()) {
@@ -431,6 +448,9 @@ Result<> add_setting_steps(
 struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
+        if (step.do_exist) {
+            return formatted("change the passwords of {}", join(step.users, " and "));
+        }
         return cat(
             step.users.size() == 1 ? "make the account " : "make the accounts ",
             join(step.users, " and "),
@@ -464,12 +484,13 @@ struct Description {
 
     std::string operator()(const SetVariable& step) const
     {
-        return cat(
-            "set ",
-            step.name,
-            " = ",
-            step.is_secret ? "(secret)" : step.value,
-            ", if that needs no restart");
+        const auto shown = [](const std::string& value) {
+            return value.empty() ? "\"\"" : model::shown(value);
+        };
+        return step.is_secret
+                   ? formatted("set {}: (secret)", step.name)
+                   : formatted(
+                         "set {}: {} -> {}", step.name, shown(step.before), shown(step.after));
     }
 
     std::string operator()(const LoadClone&) const
@@ -490,9 +511,9 @@ struct Description {
             split_settings(step.text).for_server.empty()
                 ? ""
                 : cat(", and those that may be secrets into ", secret_settings_path),
-            step.restarted_by_cluster ? "; they take effect when the cluster has restarted the "
-                                        "server (mmm_control restart)"
-                                      : "");
+            step.restarted_by_cluster
+                ? "; those that cannot be set now take effect after mmm_control restart"
+                : "");
     }
 
     std::string operator()(const WritePasswords& step) const
@@ -574,18 +595,11 @@ wanted_accounts(const model::MmmConfig& config, const AccountUse& use)
     return names;
 }
 
-std::string login_of(const MmmAccount& account)
-{
-    auto text = credentials_text({account});
-    text.replace(0, text.find('\n'), cat("[client]\nuser = ", account.user));
-    return text;
-}
-
-Result<std::string> agent_login(const model::MmmConfig& config)
+Result<MmmAccount> agent_account(const model::MmmConfig& config)
 {
     const auto accounts = accounts_of(config);
     RETURN_IF_ERROR(accounts);
-    return login_of(accounts->agent);
+    return accounts->agent;
 }
 
 std::string foreseen_settings(

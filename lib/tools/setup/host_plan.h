@@ -86,7 +86,10 @@ struct HostSituation {
     std::string monitor_file = {};
     /// The users of the running cluster, whose passwords stay until "apply" has changed the users.
     std::vector<std::string> running_users = {};
-    bool exposes_secret = false; ///< every user can read a secret of `settings`
+    /// What the server's program makes of the option files; empty if it was not asked.
+    model::ServerOptions values_after_start = {};
+    model::ServerOptions meaning_of_described = {}; ///< ask_meaning_of_described()
+    bool exposes_secret = false;                    ///< every user can read a secret of `settings`
 
     /// The server keeps its role and its unit until "mmm_config apply".
     [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
@@ -95,6 +98,7 @@ struct HostSituation {
 struct MakeAccounts {
     std::vector<std::string> users;
     AccountChange change;
+    bool do_exist = false; ///< only their passwords change
 };
 
 struct DropAccounts {
@@ -123,6 +127,8 @@ struct SetVariable {
     std::string name;
     std::string value; ///< in SQL
     bool is_secret = false;
+    std::string before = {}; ///< for the operator
+    std::string after = {};
 };
 
 struct LoadClone {
@@ -201,9 +207,7 @@ std::string describe(const HostStep& step);
 Result<std::vector<std::string>>
 wanted_accounts(const model::MmmConfig& config, const AccountUse& use = {});
 
-/// An option file with which a client logs in with that account, or as the agent.
-std::string login_of(const model::MmmAccount& account);
-Result<std::string> agent_login(const model::MmmConfig& config);
+Result<model::MmmAccount> agent_account(const model::MmmConfig& config);
 
 /// The option file that the host is to have as one of the cluster, as far as its server's survey
 /// decides that. For a look at the hosts together.

@@ -3,9 +3,9 @@
 #include "lib/tools/setup/host_survey.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/db/connection.h"
-#include "lib/db/login_paths.h"
 #include "lib/model/server/applier_settings.h"
 #include "lib/model/server/local_changes.h"
 #include "lib/model/server/restart_changes.h"
@@ -20,10 +20,10 @@
 #include "lib/tools/setup/running_server.h"
 #include "lib/tools/setup/server_places.h"
 #include "lib/tools/setup/settings_files.h"
-#include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 
 namespace mmm::config_tool {
 
@@ -61,7 +61,7 @@ public:
             if (const auto done = (this->*step)(); !done) {
                 // The cluster may have stopped the server of a host that joins during the survey.
                 found_.is_stopped |=
-                    situation_.has_cluster && situation_.server_id != 0 && !ask("SELECT 1");
+                    situation_.has_cluster && situation_.server_id != 0 && !is_server_running();
                 found_.situation = done.error();
                 return std::move(found_);
             }
@@ -112,7 +112,9 @@ private:
         const auto found = find_installation(host_);
         RETURN_IF_ERROR(found);
         installation_ = *found;
-        found_.client = found->client;
+        const auto root = find_root_login(host_, installation_);
+        RETURN_IF_ERROR(root);
+        found_.root = *root;
         return {};
     }
 
@@ -122,9 +124,16 @@ private:
             host_, installation_, option_file_of(*config_.host(situation_.name)));
     }
 
-    Result<std::string> ask(const std::string& statement)
+    Result<std::vector<std::string>> ask(const std::string& statement)
     {
-        return ask_as_root(host_, installation_.client, statement);
+        return ask_values(host_, found_.root, statement);
+    }
+
+    /// A server that refuses root, or has no free connection, is running too.
+    bool is_server_running()
+    {
+        const auto answer = ask("SELECT 1");
+        return answer || answer.error().code != Errc::unreachable;
     }
 
     Result<> find_cluster()
@@ -148,11 +157,11 @@ private:
     {
         // The cluster stops the server of a host that joins, and the unit notices that only later.
         if (host_.run({"systemctl", "is-active", "--quiet", installation_.unit}) &&
-            (!found_.has_database || ask("SELECT 1"))) {
+            (!found_.has_database || is_server_running())) {
             situation_.unit = installation_.unit;
             return {};
         }
-        if (ask("SELECT 1")) {
+        if (is_server_running()) {
             return {};
         }
         found_.is_stopped = situation_.has_cluster || !may_start_;
@@ -175,18 +184,19 @@ private:
     Result<> ask_server()
     {
         const auto answer = ask("SELECT CONCAT(@@GLOBAL.server_id, ' ', VERSION())");
-        if (!answer) {
-            return Error(answer.error())
-                .during(
-                    "could not query the server as root (if root has a password, put it into "
-                    "/root/.my.cnf; the temporary password of a new MySQL must first be "
-                    "changed by ALTER USER)");
+        if (!answer && answer.error().code == Errc::access_denied) {
+            return bad_host(formatted(
+                "the server is running, but refuses the login ({}). Put the current password into "
+                "the section [client] of /root/.my.cnf. The temporary password of a new MySQL "
+                "server must first be changed with ALTER USER",
+                answer.error().message));
         }
+        RETURN_IF_ERROR(answer);
         // Distributions say more behind the version: "11.8.9-MariaDB-0+deb13u1 from Debian".
-        const auto words = split(*answer);
+        const auto words = split(join(*answer, ""));
         const auto series = words.size() >= 2 ? model::series_of_version(words[1]) : std::nullopt;
         if (!series) {
-            return bad_host(cat("the server's version \"", trim(*answer), "\" is not known"));
+            return bad_host(cat("the server's version \"", join(*answer, ""), "\" is not known"));
         }
         situation_.series = *series;
         version_ = model::ServerVersion::parse(words[1]).value_or(version_);
@@ -197,17 +207,26 @@ private:
         const auto plugin =
             ask("SELECT PLUGIN_STATUS FROM information_schema.PLUGINS WHERE "
                 "PLUGIN_NAME = 'clone'");
-        situation_.lacks_clone = plugin && trim(*plugin).empty();
+        situation_.lacks_clone = plugin && plugin->empty();
         RETURN_IF_ERROR(plugin);
         return {};
     }
 
     Result<> survey_server()
     {
-        const auto answer = run_as_root(host_, installation_.client, survey_script(version_), true);
-        auto survey = answer ? survey_of(answers_in(*answer)) : answer.error();
+        const auto questions = survey_questions(version_);
+        std::vector<std::string> statements;
+        std::ranges::transform(
+            questions, std::back_inserter(statements), &SurveyQuestion::statement);
+        const auto rows = host_.ask_server(found_.root, statements);
+        RETURN_IF_ERROR(rows);
+        SurveyAnswers answers;
+        for (const auto& [question, answer] : std::views::zip(questions, *rows)) {
+            answers[question.name] = answer;
+            found_.answers += answer_text(question.name, answer);
+        }
+        auto survey = survey_of(answers);
         RETURN_IF_ERROR(survey);
-        found_.answers = *answer;
         situation_.survey = *std::move(survey);
         situation_.replicates = situation_.survey.facts.link.has_value();
         return {};
@@ -216,7 +235,7 @@ private:
     Result<> find_files()
     {
         const auto& described = *config_.host(situation_.name);
-        const auto running = ask_running_server(host_, installation_.client);
+        const auto running = ask_running_server(host_, found_.root);
         RETURN_IF_ERROR(running);
         // A member's server may still run in its unit, with options that are in our file by now.
         if (!situation_.unit.empty() && !found_.has_database) {
@@ -226,7 +245,6 @@ private:
         }
         auto& values = situation_.server.variables;
         values = {running->variables.begin(), running->variables.end()};
-        socket_ = values["socket"];
         // 8.0 shows the name that it has made itself as if an option had said so.
         const auto& relay = values["relay_log"];
         const auto host = values["hostname"].substr(0, values["hostname"].find('.'));
@@ -241,16 +259,14 @@ private:
 
     Result<> find_accounts()
     {
-        const auto login = agent_login(config_);
-        RETURN_IF_ERROR(login);
+        const auto agent = agent_account(config_);
+        RETURN_IF_ERROR(agent);
         const auto there = ask(std::string(all_accounts));
         RETURN_IF_ERROR(there);
-        const auto lines = split(*there, "\n");
+        const auto& lines = *there;
         situation_.server.accounts = lines;
-        const auto as_root = [this](const std::string& statement) { return ask(statement); };
         auto use = find_account_use(
-            {config_, host_, situation_.name, installation_.client, as_root, found_.has_database},
-            lines);
+            {config_, host_, situation_.name, found_.root, found_.has_database}, lines);
         RETURN_IF_ERROR(use);
         situation_.account_use = *std::move(use);
         const auto wanted = wanted_accounts(config_, situation_.account_use);
@@ -260,19 +276,19 @@ private:
             ask("SELECT SCHEMA_NAME FROM information_schema.SCHEMATA WHERE SCHEMA_NAME NOT IN "
                 "('mysql', 'sys', 'information_schema', 'performance_schema', 'test') LIMIT 1");
         RETURN_IF_ERROR(schemas);
-        situation_.server.has_own_schemas =
-            !trim(*schemas).empty() || situation_.survey.is_in_use();
+        situation_.server.has_own_schemas = !schemas->empty() || situation_.survey.is_in_use();
         std::ranges::copy_if(
             *wanted, std::back_inserter(situation_.accounts), [&](const std::string& account) {
                 return std::ranges::contains(lines, account);
             });
-        situation_.lets_agent_in = static_cast<bool>(host_.run(
-            {std::string(db::without_login_paths),
-             installation_.client,
-             "--defaults-file=/dev/stdin",
-             cat("--socket=", socket_),
-             "--execute=SELECT 1"},
-            *login));
+        // A failed login is logged, and may count towards a delay or a lock.
+        const bool has_agent = std::ranges::any_of(lines, [&](const std::string& account) {
+            return account.starts_with(cat("'", agent->user, "'@"));
+        });
+        situation_.lets_agent_in =
+            has_agent &&
+            ask_rows(host_, {found_.root.endpoint, {agent->user, agent->password}}, "SELECT 1")
+                .has_value();
         return {};
     }
 
@@ -283,20 +299,20 @@ private:
         const bool dislikes_native = series.has(model::Capability::native_password_off);
         const auto native = dislikes_native
                                 ? ask(cat(all_accounts, " WHERE plugin = 'mysql_native_password'"))
-                                : Result(std::string());
+                                : std::vector<std::string>();
         RETURN_IF_ERROR(native);
         for (const auto& account : situation_.accounts) {
             const auto grants = ask(cat("SHOW GRANTS FOR ", account));
             RETURN_IF_ERROR(grants);
             std::vector<std::string> granted;
-            for (const auto& line : split(*grants, "\n")) {
+            for (const auto& line : *grants) {
                 std::ranges::move(model::privileges_in_grant(line), std::back_inserter(granted));
             }
             const auto needed = account.starts_with(user_of_replicas_)
                                     ? model::replication_privileges(series)
                                     : model::agent_privileges(series);
             situation_.lacks_privileges |= !model::not_granted(needed, granted).empty();
-            situation_.has_outdated_login |= native->contains(account);
+            situation_.has_outdated_login |= contains(*native, account);
         }
         return {};
     }
@@ -315,7 +331,7 @@ private:
                           "SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.global_priv "
                           "WHERE IFNULL(JSON_VALUE(Priv, '$.password_lifetime'), -1) = -1"));
         RETURN_IF_ERROR(by_default);
-        const auto lines = split(*by_default, "\n");
+        const auto& lines = *by_default;
         std::ranges::copy_if(
             situation_.accounts,
             std::back_inserter(situation_.expiring_accounts),
@@ -371,19 +387,25 @@ private:
     Result<> find_origins()
     {
         const auto statement = model::origins_statement(situation_.series);
-        const auto answer = statement.empty() ? Result(std::string()) : ask(statement);
-        RETURN_IF_ERROR(answer);
+        const auto rows = statement.empty() ? db::Rows() : ask_rows(host_, found_.root, statement);
+        RETURN_IF_ERROR(rows);
         const auto& variables = situation_.server.variables;
         model::RunningSettings running{{variables.begin(), variables.end()}};
-        for (const auto& line : split(*answer, "\n")) {
-            if (const auto words = split(line); words.size() == 2) {
-                running.origins[words[0]] = words[1];
-            }
+        for (std::size_t row = 0; row < rows->size(); ++row) {
+            running.origins[rows->first_text(row)] = rows->at(row).back().value_or("");
         }
         const auto command =
             model::defaults_command(situation_.series, program_of(*config_.host(situation_.name)));
         const auto help = command.empty() ? "" : host_.run(command).value_or("");
-        situation_.origins = model::without_defaults(std::move(running), help).origins;
+        running = model::without_defaults(std::move(running), help);
+        situation_.origins = running.origins;
+        const auto in_files = model::by_name(model::list_options(situation_.defaults));
+        if (!situation_.defaults.empty() &&
+            !model::changes_at_next_start(running, in_files, situation_.settings).empty()) {
+            situation_.values_after_start = ask_meaning_of_options(
+                model::list_options(situation_.defaults), *config_.host(situation_.name), host_);
+        }
+        situation_.meaning_of_described = ask_meaning_of_described(config_, situation_.name, host_);
         return {};
     }
 
@@ -415,23 +437,17 @@ private:
         return {};
     }
 
-    /// Logs in over the network. `login` is an option file.
-    Result<std::string>
-    ask_host(const model::MmmValues& host, const std::string& login, std::string_view statement)
-    {
-        return ask_over_network(host_, installation_.client, host, login, statement);
-    }
-
     /// The first of the other hosts whose server has an answer, and that answer.
-    std::pair<std::string, std::string> ask_other_hosts(std::string_view statement)
+    std::pair<std::string, std::vector<std::string>> ask_other_hosts(const std::string& statement)
     {
-        const auto login = agent_login(config_);
+        const auto agent = agent_account(config_);
         for (const auto& other : config_.hosts) {
-            const auto answer = login && other.name() != situation_.name
-                                    ? ask_host(other, *login, statement).value_or("")
-                                    : "";
-            if (!trim(answer).empty()) {
-                return {other.name(), answer};
+            if (!agent || other.name() == situation_.name) {
+                continue;
+            }
+            if (auto values = ask_values(host_, network_login(host_, other, *agent), statement);
+                values && !values->empty()) {
+                return {other.name(), *std::move(values)};
             }
         }
         return {};
@@ -472,13 +488,12 @@ private:
         if (situation_.series.family != model::ServerFamily::mysql) {
             return {};
         }
-        constexpr std::string_view installed =
+        const std::string installed =
             "SELECT name FROM mysql.plugin WHERE name LIKE 'rpl_semi_sync%'";
-        const auto own = ask(std::string(installed));
+        const auto own = ask(installed);
         RETURN_IF_ERROR(own);
         const bool gets_copy = own->empty() && !situation_.is_in_use;
-        situation_.installed_semi_sync =
-            split(gets_copy ? ask_other_hosts(installed).second : *own);
+        situation_.installed_semi_sync = gets_copy ? ask_other_hosts(installed).second : *own;
         const auto folder = situation_.server.variables["plugin_dir"];
         situation_.can_load_semi_sync = host_.exists(cat(folder, "/semisync_master.so")) ||
                                         host_.exists(cat(folder, "/semisync_source.so"));
@@ -496,10 +511,14 @@ private:
                 std::ranges::any_of(situation_.server.accounts, [&](const std::string& name) {
                     return name.starts_with(cat("'", account.user, "'@"));
                 });
+            constexpr unsigned wrong_password = 1045;
             const auto login =
-                exists ? ask_host(*config_.host(situation_.name), login_of(account), "DO 1")
-                       : std::string();
-            if (!login && login.error().message.contains("ERROR 1045")) {
+                exists ? ask_rows(
+                             host_,
+                             network_login(host_, *config_.host(situation_.name), account),
+                             "DO 1")
+                       : db::Rows();
+            if (!login && login.error().number == wrong_password) {
                 situation_.taken_users.push_back(account.user);
             }
         }
@@ -529,7 +548,6 @@ private:
     HostSituation situation_;
     Installation installation_;
     std::string user_of_replicas_; ///< "'mmm_replication'@"
-    std::string socket_; ///< a client that reads no option file of the host would not find it
 };
 
 } // namespace

@@ -12,11 +12,11 @@ namespace mmm::config_tool {
 
 struct HostSurvey {
     Result<HostSituation> situation;
-    std::string client = {};   ///< the server's own client program
+    ServerLogin root = {};
     std::string start = {};    ///< the start of a server that was found stopped, in words
     bool is_stopped = false;   ///< the server does not run, and was not started
     bool has_database = false; ///< the cluster of this host has the database
-    std::string answers = {};  ///< the server's, to survey_script()
+    std::string answers = {};  ///< the server's, to survey_questions()
     /// A server in use that systemd has started lacks the settings that need a restart.
     bool has_old_settings = false;
 };

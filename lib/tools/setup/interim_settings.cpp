@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
+#include "lib/model/server/restart_changes.h"
 #include "lib/tools/setup/leave_plan.h"
 
 namespace mmm::config_tool {
@@ -76,9 +77,12 @@ model::ServerVariables with_settings(model::ServerVariables variables, std::stri
         const auto sign = line.find('=');
         const bool is_switch = sign == std::string::npos || option == "log_bin";
         for (const auto& name : {option, model::modern_name(option)}) {
-            if (variables.contains(name) && !is_of_role(option)) {
-                variables[name] =
-                    is_switch ? "ON" : trim(std::string_view(line).substr(sign + 1), " \"");
+            const auto value =
+                is_switch ? "ON" : trim(std::string_view(line).substr(sign + 1), " \"");
+            // The server's own spelling stays, since it is compared with other servers' values.
+            if (variables.contains(name) && !is_of_role(option) &&
+                (is_switch || !model::is_in_force(value, variables[name]))) {
+                variables[name] = value;
             }
         }
     }

@@ -6,6 +6,7 @@
 #include "lib/base/text.h"
 #include "lib/tools/adapters/corosync_file.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/file_commands.h"
 
 #include <crypt.h>
 
@@ -209,7 +210,7 @@ void add_watchdog_step(
     if (!driver.empty() && host.read(path) != text) {
         steps.push_back(
             {cat("have sbd load the watchdog's driver ", driver, " at each boot"),
-             {"install", "-D", "-m", "644", "/dev/stdin", path},
+             replacing_file(path, "644"),
              text});
     }
 }

@@ -4,72 +4,74 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
-#include "lib/tools/setup/server_survey.h"
+
+#include <algorithm>
+#include <ranges>
 
 namespace mmm::config_tool {
 
-namespace {
-
-/// The server's default for sql_select_limit would cut the answers.
-constexpr std::string_view session_of_root =
-    "SET sql_select_limit = 1000000, sql_big_selects = 1, sql_mode = '';\n";
-
-/// No option undoes a "verbose" in root's option files, with which the client prints each
-/// statement between two rules.
-std::string without_echoes(std::string answer)
+Result<ServerLogin> find_root_login(ThisHost& host, const Installation& installation)
 {
-    constexpr std::string_view opening = "--------------\n";
-    constexpr std::string_view closing = "\n--------------\n\n";
-    for (auto start = answer.find(opening); start != std::string::npos;
-         start = answer.find(opening, start)) {
-        const auto end = answer.find(closing, start);
-        if (end == std::string::npos) {
-            break;
+    // MySQL's program also reads the login paths, and hides passwords without --show.
+    const auto printed = host.run(split(
+        installation.client == "mariadb"
+            ? "my_print_defaults client client-server client-mariadb mysql mariadb-client"
+            : "my_print_defaults --show client mysql"));
+    RETURN_IF_ERROR(printed);
+    const auto options = model::list_options({}, split(*printed, "\n"));
+    const auto sockets = split("/run/mysqld/mysqld.sock /var/lib/mysql/mysql.sock /tmp/mysql.sock");
+    const auto usual =
+        std::ranges::find_if(sockets, [&](const auto& path) { return host.exists(path); });
+    ServerLogin login;
+    login.endpoint.socket = model::last_value(options, "socket")
+                                .value_or(usual == sockets.end() ? sockets.front() : *usual);
+    login.endpoint.connect_limit = std::chrono::seconds(30);
+    login.account = {
+        model::last_value(options, "user").value_or("root"),
+        model::last_value(options, "password").value_or("")};
+    return login;
+}
+
+Result<> run_script(ThisHost& host, const ServerLogin& login, std::string_view script)
+{
+    using namespace std::string_view_literals;
+    std::vector<std::string> statements;
+    for (const auto statement : std::views::split(script, ";\n"sv)) {
+        if (!statement.empty()) {
+            statements.emplace_back(std::string_view(statement));
         }
-        answer.erase(start, end + closing.size() - start);
     }
-    return answer;
+    RETURN_IF_ERROR(host.ask_server(login, statements));
+    return {};
 }
 
-} // namespace
-
-Result<std::string> run_as_root(
-    ThisHost& host, const std::string& client, std::string_view statements, bool column_names)
+Result<db::Rows> ask_rows(ThisHost& host, const ServerLogin& login, const std::string& statement)
 {
-    std::vector<std::string> argv{
-        client, "--batch", column_names ? "--column-names" : "--skip-column-names"};
-    for (const auto& option :
-         split("table vertical html xml raw force safe-updates show-warnings")) {
-        argv.push_back(cat("--skip-", option));
+    auto answers = host.ask_server(login, {statement});
+    RETURN_IF_ERROR(answers);
+    return std::move(answers->front());
+}
+
+Result<std::vector<std::string>>
+ask_values(ThisHost& host, const ServerLogin& login, const std::string& statement)
+{
+    const auto rows = ask_rows(host, login, statement);
+    RETURN_IF_ERROR(rows);
+    std::vector<std::string> values;
+    values.reserve(rows->size());
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        values.push_back(rows->at(row).front().value_or(""));
     }
-    argv.insert(argv.end(), {"--host=localhost", "--delimiter=;", "--init-command=DO 0"});
-    const auto answer = host.run(argv, statements);
-    RETURN_IF_ERROR(answer);
-    return without_echoes(*answer);
+    return values;
 }
 
-Result<std::string>
-ask_as_root(ThisHost& host, const std::string& client, const std::string& statement)
+Result<RunningServer> ask_running_server(ThisHost& host, const ServerLogin& root)
 {
-    return run_as_root(host, client, cat(session_of_root, statement));
-}
-
-Result<db::Rows>
-rows_as_root(ThisHost& host, const std::string& client, const std::string& statement)
-{
-    const auto answer = run_as_root(host, client, cat(session_of_root, statement), true);
-    RETURN_IF_ERROR(answer);
-    return rows_in(split(*answer, "\n"));
-}
-
-Result<RunningServer> ask_running_server(ThisHost& host, const std::string& client)
-{
-    const auto answer = ask_as_root(host, client, "SHOW GLOBAL VARIABLES");
-    RETURN_IF_ERROR(answer);
-    const auto rows = rows_in(split(cat("name\tvalue\n", *answer), "\n"));
+    const auto rows = ask_rows(host, root, "SHOW GLOBAL VARIABLES");
+    RETURN_IF_ERROR(rows);
     RunningServer server;
-    for (std::size_t row = 0; row < rows.size(); ++row) {
-        server.variables[rows.text(row, "name")] = rows.text(row, "value");
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        server.variables[rows->first_text(row)] = rows->at(row).back().value_or("");
     }
     const auto file = server.variables.find("pid_file");
     const auto pid = file == server.variables.end()

@@ -6,6 +6,7 @@
 
 #include "lib/db/rows.h"
 #include "lib/model/server/server_options.h"
+#include "lib/tools/setup/installation.h"
 #include "lib/tools/setup/this_host.h"
 
 #include <string>
@@ -13,25 +14,25 @@
 
 namespace mmm::config_tool {
 
-/// The client takes root's password from the site's option files, but neither another host nor
-/// another form of output. Without `column_names` it prints only values.
-Result<std::string> run_as_root(
-    ThisHost& host,
-    const std::string& client,
-    std::string_view statements,
-    bool column_names = false);
+/// Takes the account and the socket from the option files, as the server's client program would.
+/// Errors: an option file cannot be read.
+Result<ServerLogin> find_root_login(ThisHost& host, const Installation& installation);
 
-/// Errors: those of ThisHost::run().
-Result<std::string>
-ask_as_root(ThisHost& host, const std::string& client, const std::string& statement);
-Result<db::Rows>
-rows_as_root(ThisHost& host, const std::string& client, const std::string& statement);
+/// Each statement of `script` ends with a semicolon and a line break. Errors: those of
+/// ThisHost::ask_server().
+Result<> run_script(ThisHost& host, const ServerLogin& login, std::string_view script);
+
+Result<db::Rows> ask_rows(ThisHost& host, const ServerLogin& login, const std::string& statement);
+
+/// The same for a statement with one column.
+Result<std::vector<std::string>>
+ask_values(ThisHost& host, const ServerLogin& login, const std::string& statement);
 
 struct RunningServer {
     model::ServerOptions variables = {};
     model::OptionList command_line = {};
 };
 
-Result<RunningServer> ask_running_server(ThisHost& host, const std::string& client);
+Result<RunningServer> ask_running_server(ThisHost& host, const ServerLogin& root);
 
 } // namespace mmm::config_tool

@@ -3,14 +3,18 @@
 #include "lib/tools/setup/server_certificate.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
+#include "lib/base/ip_address.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
 #include "lib/db/cluster_authority.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/adapters/tls/authority.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/take_over_plan.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace mmm::config_tool {
 
@@ -66,6 +70,27 @@ PresentTls present_tls(const ServerWithTls& server, bool has_authority_of_mysql)
                              ? server.variables.contains("auto_generate_certs")
                              : !offered.empty() && offered != "NO";
     return is_able ? PresentTls::replaceable : PresentTls::impossible;
+}
+
+/// Open connections keep their certificate. Empty for MySQL before 8.0.16, which has no such
+/// variable.
+std::string reload_statement(const ServerWithTls& server)
+{
+    if (server.series.family == model::ServerFamily::mariadb) {
+        return "FLUSH LOCAL SSL;\n";
+    }
+    return server.variables.contains("tls_ciphersuites") ? "ALTER INSTANCE RELOAD TLS;\n" : "";
+}
+
+/// A name goes into OpenSSL's list of names, where a comma or a colon would have a meaning.
+bool is_certificate_name(const std::string& name)
+{
+    const auto plain = std::string_view(name).substr(name.starts_with("*.") ? 2 : 0);
+    return net::parse_ip_address(name) || (!plain.empty() && !plain.ends_with('.') &&
+                                           std::ranges::all_of(plain, [](unsigned char letter) {
+                                               return std::isalnum(letter) != 0 || letter == '-' ||
+                                                      letter == '.' || letter == '_';
+                                           }));
 }
 
 class CertificatePlanner {
@@ -167,6 +192,8 @@ private:
         }
         auto addresses = role_addresses(config_);
         addresses.insert(addresses.begin(), config_.host(server_.name)->text("ip"));
+        addresses.push_back(server_.name);
+        addresses.append_range(config_.top.list("tls_names"));
         const auto for_whom = cat("# for ", join(addresses, " "), "\n");
         const auto by_whom = cat("# by ", authority.name(), "\n");
         if (certificate_.starts_with(has_secret() ? for_whom + by_whom : for_whom)) {
@@ -175,11 +202,26 @@ private:
         const auto issued = authority.issue(addresses, earlier);
         RETURN_IF_ERROR(issued);
         plan_.is_new = true;
+        // The other hosts may not trust a new authority yet, so its certificate waits for a
+        // restart.
+        const bool is_reloaded =
+            has_secret() && certificate_.contains(by_whom) &&
+            option_value(server_.variables, "ssl_cert") == db::certificate_path;
+        const auto reload = is_reloaded ? reload_statement(server_) : "";
         plan_.steps.push_back(
-            {cat("write a TLS certificate for the server's next start into ", db::certificate_path),
+            {reload.empty() ? cat("write a TLS certificate for the server's next start into ",
+                                  db::certificate_path)
+                            : formatted("load a new TLS certificate for {}", join(addresses, ", ")),
              db::certificate_path,
              cat(for_whom, by_whom, *issued),
-             option_value(server_.variables, "socket")});
+             option_value(server_.variables, "socket"),
+             reload});
+        if (is_reloaded && reload.empty()) {
+            warn(formatted(
+                "this server version cannot reload its certificate; the new names work after: "
+                "mmm_control restart {}",
+                server_.name));
+        }
         return {};
     }
 
@@ -205,6 +247,16 @@ plan_certificates(const model::MmmConfig& config, const ServerWithTls& server, T
                 shortest_secret,
                 " characters, and could be guessed; take a word of \"openssl rand -hex 16\"")};
     }
+    for (const auto& name : config.top.list("tls_names")) {
+        if (!is_certificate_name(name)) {
+            return Error{
+                Errc::bad_parameter,
+                formatted(
+                    "tls_names{} has \"{}\", which is neither a DNS name nor an IP address",
+                    config.top.place("tls_names").to_text(),
+                    model::shown(name))};
+        }
+    }
     return CertificatePlanner(config, server, host).plan();
 }
 
@@ -212,16 +264,16 @@ Result<> write_certificates(const WriteCertificates& step, ThisHost& host)
 {
     // Whatever root's umask is, the server must get to the files.
     const auto folder = step.path.substr(0, step.path.rfind('/'));
-    RETURN_IF_ERROR(host.run({"install", "--directory", "--mode=755", folder}));
+    RETURN_IF_ERROR(host.run(making_directory(folder, "755")));
     if (step.owned_like.empty()) {
         return host.write(step.path, step.text, false);
     }
     // The server may start at any moment, and does not with a key that it cannot read.
     const auto draft = cat(step.path, ".new");
-    RETURN_IF_ERROR(host.run({"rm", "--force", draft}));
+    RETURN_IF_ERROR(host.run({"rm", "-f", draft}));
     RETURN_IF_ERROR(host.write(draft, step.text, true));
-    RETURN_IF_ERROR(host.run({"chown", cat("--reference=", step.owned_like), draft}));
-    RETURN_IF_ERROR(host.run({"mv", "--force", draft, step.path}));
+    RETURN_IF_ERROR(host.run(copying_owner(step.owned_like, draft)));
+    RETURN_IF_ERROR(host.run({"mv", "-f", draft, step.path}));
     return {};
 }
 
@@ -233,6 +285,15 @@ bool lacks_authority(const model::MmmConfig& config, ThisHost& host)
     }
     const auto authority = tls::Authority::of_secret(config.top.text("tls_secret"));
     return authority && !trusted->contains(authority->name());
+}
+
+std::vector<std::string> names_without_certificate(const model::MmmConfig& config, ThisHost& host)
+{
+    const auto text = host.read(db::certificate_path).value_or("");
+    const auto present = split(text.substr(0, text.find('\n')));
+    auto names = config.top.list("tls_names");
+    std::erase_if(names, [&](const auto& name) { return text.empty() || contains(present, name); });
+    return names;
 }
 
 Result<> forget_verified_servers(ThisHost& host)

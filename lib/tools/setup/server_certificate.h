@@ -19,6 +19,7 @@ struct WriteCertificates {
     std::string text;
     /// For a file with a key: a file of the server's user, who alone may read it.
     std::string owned_like = {};
+    std::string reload = {}; ///< the SQL by which the running server takes the file
 };
 
 struct CertificatePlan {
@@ -44,6 +45,9 @@ Result<> write_certificates(const WriteCertificates& step, ThisHost& host);
 
 /// True if the host has authorities, but not the one of the description's tls_secret.
 bool lacks_authority(const model::MmmConfig& config, ThisHost& host);
+
+/// Those of tls_names that the certificate which mmm-ha has made for this host lacks.
+std::vector<std::string> names_without_certificate(const model::MmmConfig& config, ThisHost& host);
 
 /// For a host that is in no cluster yet: whatever the others have shown in an earlier one, none of
 /// them can tell it now that this has changed.

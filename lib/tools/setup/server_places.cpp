@@ -81,8 +81,8 @@ std::string lines_for_places(ThisHost& host, const model::MmmConfig& given)
         host.run({program, cat("--defaults-file=", option_file), "--print-defaults"}).value_or(""));
     // The running server knows best: its unit may name places, too.
     const auto installation = find_installation(host);
-    const auto running =
-        installation ? ask_running_server(host, installation->client) : installation.error();
+    const auto root = installation ? find_root_login(host, *installation) : installation.error();
+    const auto running = root ? ask_running_server(host, *root) : root.error();
     for (const auto& [name, value] : running.value_or({}).variables) {
         if (name == "datadir" || name == "socket" || (name == "port" && value != "0")) {
             options.push_back({name, value, name});

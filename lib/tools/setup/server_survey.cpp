@@ -17,7 +17,7 @@ namespace {
 /// A line of its own, before the name of each answer.
 constexpr std::string_view answer_mark = "#answer";
 
-/// The client escapes tabs, line breaks and backslashes.
+/// Tabs, line breaks and backslashes are escaped.
 db::Rows::Row cells_of(std::string_view line)
 {
     db::Rows::Row cells{std::string()};
@@ -32,6 +32,21 @@ db::Rows::Row cells_of(std::string_view line)
         }
     }
     return cells;
+}
+
+db::Rows rows_in(const std::vector<std::string>& lines)
+{
+    std::vector<std::string> columns;
+    std::vector<db::Rows::Row> rows;
+    for (const auto& line : lines) {
+        if (columns.empty()) {
+            columns = split(line, "\t");
+        } else {
+            rows.push_back(cells_of(line));
+            rows.back().resize(columns.size());
+        }
+    }
+    return {std::move(columns), std::move(rows)};
 }
 
 std::string globals(std::string_view names)
@@ -106,43 +121,32 @@ std::vector<SurveyQuestion> survey_questions(const model::ServerVersion& version
          "STATUS = 'ENABLED'"}};
 }
 
-std::string survey_script(const model::ServerVersion& version)
+std::string answer_text(std::string_view name, const db::Rows& rows)
 {
-    // The server's default for sql_select_limit would cut the answers.
-    std::string script = "SET sql_select_limit = 100000000, sql_big_selects = 1, sql_mode = '';\n";
-    for (const auto& [name, statement] : survey_questions(version)) {
-        script += cat("SELECT '", name, "' AS '", answer_mark, "';\n", statement, ";\n");
+    auto text = cat(answer_mark, "\n", name, "\n", join(rows.columns(), "\t"), "\n");
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        std::vector<std::string> cells;
+        for (const auto& value : rows.at(row)) {
+            auto& cell = cells.emplace_back();
+            for (const char sign : value.value_or("NULL")) {
+                cell += sign == '\n' ? "\\n"
+                                     : (sign == '\t' ? "\\t" : (sign == '\\' ? "\\\\" : cat(sign)));
+            }
+        }
+        text += cat(join(cells, "\t"), "\n");
     }
-    return script;
+    return text;
 }
 
 std::string
 answer_text(std::string_view name, std::string_view column, const std::vector<std::string>& values)
 {
-    auto text = cat(answer_mark, "\n", name, "\n", column, "\n");
-    for (const auto& value : values) {
-        for (const char sign : value) {
-            text +=
-                sign == '\n' ? "\\n" : (sign == '\t' ? "\\t" : (sign == '\\' ? "\\\\" : cat(sign)));
-        }
-        text += '\n';
-    }
-    return text;
-}
-
-db::Rows rows_in(const std::vector<std::string>& lines)
-{
-    std::vector<std::string> columns;
     std::vector<db::Rows::Row> rows;
-    for (const auto& line : lines) {
-        if (columns.empty()) {
-            columns = split(line, "\t");
-        } else {
-            rows.push_back(cells_of(line));
-            rows.back().resize(columns.size());
-        }
+    rows.reserve(values.size());
+    for (const auto& value : values) {
+        rows.push_back({value});
     }
-    return {std::move(columns), std::move(rows)};
+    return answer_text(name, db::Rows({std::string(column)}, std::move(rows)));
 }
 
 SurveyAnswers answers_in(std::string_view output)

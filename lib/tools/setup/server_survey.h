@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // What mmm_config asks a server that may be in use, before the cluster has it. The same questions
-// go through root's client on the server's own host, or over the agent's connection. Pure.
+// go to the server as root on its own host, or over the agent's connection. Pure.
 #pragma once
 
 #include "lib/base/result.h"
@@ -48,15 +48,10 @@ using SurveyAnswers = std::map<std::string, db::Rows, std::less<>>;
 /// None of them changes or locks anything. Ask them in this order.
 std::vector<SurveyQuestion> survey_questions(const model::ServerVersion& version);
 
-/// The input for a client with --batch, whose output answers_in() reads.
-std::string survey_script(const model::ServerVersion& version);
-
-/// One answer, as the client prints it for such a script.
+/// One answer, in the form in which a host's report carries it: tabs separate the columns.
+std::string answer_text(std::string_view name, const db::Rows& rows);
 std::string
 answer_text(std::string_view name, std::string_view column, const std::vector<std::string>& values);
-
-/// Of what a client with --batch has printed for one statement.
-db::Rows rows_in(const std::vector<std::string>& lines);
 
 SurveyAnswers answers_in(std::string_view output);
 

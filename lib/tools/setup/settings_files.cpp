@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/text.h"
 #include "lib/model/server/secret_settings.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/site_settings.h"
 
 #include <filesystem>
@@ -50,14 +51,14 @@ Result<> write_secrets(ThisHost& host, std::string_view text, const std::string&
 {
     const auto folder = std::filesystem::path(secret_settings_path).parent_path().string();
     const auto draft = cat(secret_settings_path, ".new");
-    const auto group = host.run({"id", "--group", "--", server_user});
+    const auto group = host.run({"id", "-g", "--", server_user});
     RETURN_IF_ERROR(group);
-    RETURN_IF_ERROR(host.run({"install", "--directory", "--mode=755", folder}));
-    RETURN_IF_ERROR(host.run({"rm", "--force", draft}));
+    RETURN_IF_ERROR(host.run(making_directory(folder, "755")));
+    RETURN_IF_ERROR(host.run({"rm", "-f", draft}));
     RETURN_IF_ERROR(host.write(draft, text, true));
     RETURN_IF_ERROR(host.run({"chgrp", std::string(trim(*group)), draft}));
     RETURN_IF_ERROR(host.run({"chmod", "640", draft}));
-    RETURN_IF_ERROR(host.run({"mv", "--force", draft, secret_settings_path}));
+    RETURN_IF_ERROR(host.run({"mv", "-f", draft, secret_settings_path}));
     return {};
 }
 
@@ -111,7 +112,7 @@ bool exposes_secret(ThisHost& host, const std::string& path)
     if (split_settings(host.read(path).value_or("")).for_server.empty()) {
         return false;
     }
-    const auto found = host.run({"find", path, "-not", "-perm", "/o+r"});
+    const auto found = host.run({"find", path, "!", "-perm", "-004"});
     return !found || found->empty();
 }
 
@@ -127,7 +128,7 @@ Result<> write_settings(
     }
     RETURN_IF_ERROR(host.write(path, files.for_all, false));
     if (files.for_server.empty() && host.exists(secret_settings_path)) {
-        RETURN_IF_ERROR(host.run({"rm", "--force", secret_settings_path}));
+        RETURN_IF_ERROR(host.run({"rm", "-f", secret_settings_path}));
     }
     return {};
 }

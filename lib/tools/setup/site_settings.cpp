@@ -25,6 +25,13 @@ std::string name_in_line(const std::string& line)
     return line.substr(0, line.find_first_of(" ="));
 }
 
+bool is_repeatable(const std::string& spelling)
+{
+    const auto options = model::list_options({}, {"--" + spelling});
+    return !options.empty() && (model::adds_up(options.front().name) ||
+                                options.front().name == "innodb_monitor_enable");
+}
+
 /// Sorts the file's lines. Those of mmm-ha have a blank before their "=".
 SiteSettings sort_lines(std::string_view option_file, std::string& others)
 {
@@ -53,7 +60,9 @@ void SiteSettings::keep(const std::vector<std::string>& more)
 {
     const auto earlier = kept;
     std::ranges::copy_if(more, std::back_inserter(kept), [&](const std::string& line) {
-        return !std::ranges::contains(earlier, name_in_line(line), name_in_line);
+        return is_repeatable(name_in_line(line))
+                   ? !contains(earlier, line)
+                   : !std::ranges::contains(earlier, name_in_line(line), name_in_line);
     });
 }
 

@@ -235,10 +235,9 @@ private:
         check_version(host, primary);
         if (!is_used(host)) {
             plan_.empty_hosts.push_back(host.name);
-            tell(host.name, " has no tables, and gets a copy of the data and the accounts");
-            if (const auto names = inherited_by(host, primary); !names.empty()) {
-                tell("  it also gets ", primary.name, "'s ", join(names, ", "));
-            }
+            tell(
+                host.name,
+                " has no tables, and gets a copy of the data, accounts, settings and plugins");
             check_plugins_for_copy(host, primary);
             return;
         }
@@ -267,7 +266,7 @@ private:
         check_preparation(host, true);
     }
 
-    /// The settings that an empty host takes over with its copy (site_settings.h).
+    /// The variables in which an empty host will become like the primary.
     static std::vector<std::string>
     inherited_by(const SurveyedHost& host, const SurveyedHost& primary)
     {

@@ -62,6 +62,12 @@ Result<> RealHost::write(const std::string& path, std::string_view text, bool is
 
 Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::string_view input)
 {
+    return run_labelled(cat("\"", join(argv, " "), "\""), argv, input);
+}
+
+Result<std::string> RealHost::run_labelled(
+    std::string_view label, const std::vector<std::string>& argv, std::string_view input)
+{
     constexpr int not_found = 127;
     std::vector<std::string> words{"/usr/bin/env"};
     words.append_range(argv);
@@ -74,9 +80,24 @@ Result<std::string> RealHost::run(const std::vector<std::string>& argv, std::str
     if (done->exit_status != 0) {
         const auto& said =
             done->standard_error.empty() ? done->standard_output : done->standard_error;
-        return Error{Errc::tool_failed, cat("\"", join(argv, " "), "\" failed: ", last_line(said))};
+        return Error{Errc::tool_failed, cat(label, " failed: ", last_line(said))};
     }
     return done->standard_output;
+}
+
+Result<std::vector<db::Rows>>
+RealHost::ask_server(const ServerLogin& login, const std::vector<std::string>& statements)
+{
+    RETURN_IF_ERROR(db::check_client_library());
+    auto session = db::Connection::open(login.endpoint, login.account, Deadline::after(patience));
+    RETURN_IF_ERROR(session);
+    std::vector<db::Rows> answers;
+    for (const auto& statement : statements) {
+        auto rows = session->query(statement);
+        RETURN_IF_ERROR(rows);
+        answers.push_back(*std::move(rows));
+    }
+    return answers;
 }
 
 Result<> RealHost::run_to_its_end(const std::vector<std::string>& argv)

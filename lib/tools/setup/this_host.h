@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/db/connection.h"
 
 #include <optional>
 #include <string>
@@ -12,6 +13,11 @@
 #include <vector>
 
 namespace mmm::config_tool {
+
+struct ServerLogin {
+    db::Endpoint endpoint;
+    db::Account account;
+};
 
 class ThisHost {
 public:
@@ -40,7 +46,16 @@ public:
     [[nodiscard]] virtual Result<std::string>
     run(const std::vector<std::string>& argv, std::string_view input = {}) = 0;
 
-    /// The same for work that takes as long as the data is large, and shows its output.
+    /// The same, but an error calls the command `label`, in place of all its arguments.
+    [[nodiscard]] virtual Result<std::string> run_labelled(
+        std::string_view label, const std::vector<std::string>& argv, std::string_view input) = 0;
+
+    /// Runs the statements in one session, and returns the rows of each. Errors: those of
+    /// db::Connection, with the server's error number.
+    [[nodiscard]] virtual Result<std::vector<db::Rows>>
+    ask_server(const ServerLogin& login, const std::vector<std::string>& statements) = 0;
+
+    /// Like run(), for work that takes as long as the data is large, and shows its output.
     [[nodiscard]] virtual Result<> run_to_its_end(const std::vector<std::string>& argv) = 0;
 
     /// Shows the operator at once which step of a long work begins.
@@ -56,6 +71,12 @@ public:
     std::optional<std::string> read(const std::string& path) override;
     Result<> write(const std::string& path, std::string_view text, bool is_secret) override;
     Result<std::string> run(const std::vector<std::string>& argv, std::string_view input) override;
+    Result<std::string> run_labelled(
+        std::string_view label,
+        const std::vector<std::string>& argv,
+        std::string_view input) override;
+    Result<std::vector<db::Rows>>
+    ask_server(const ServerLogin& login, const std::vector<std::string>& statements) override;
     Result<> run_to_its_end(const std::vector<std::string>& argv) override;
     void tell(std::string_view step) override;
 };

@@ -125,7 +125,7 @@ class Printing(MetricsTest):
         self.assertIn("could not connect to 127.0.0.65:3307", self.run_it().stderr)
 
     def test_refuses_what_it_does_not_understand(self):
-        for arguments in (("--nonsense=1",), ("--max-age=soon",), ("--listen=0.0.0.0:9867",), ("--listen=127.0.0.1",),
+        for arguments in (("--nonsense=1",), ("--max-age=soon",), ("--listen=:9867",), ("--listen=127.0.0.1",),
                           ("--output",)):
             done = self.run_it(*arguments)
             self.assertEqual((done.returncode, done.stdout), (2, ""), arguments)

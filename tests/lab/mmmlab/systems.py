@@ -15,7 +15,7 @@ from .topology import HOST
 
 # What a node needs besides the database, and what a compilation wants that debian/control does not name.
 PACKAGES = ("ccache, corosync, crmsh, e2fsprogs, iproute2, iputils-ping, logrotate, mariadb-backup, mariadb-server, nftables, "
-            "openssh-server, openssl, pacemaker, pacemaker-cli-utils, pcs, procps, python3, python3-pymysql, resource-agents, "
+            "openssh-server, openssl, pacemaker, pacemaker-cli-utils, pcs, procps, python3, python3-pymysql, resource-agents, sudo, "
             "snmp, snmpd, snmptrapd")
 # The same with nothing of MariaDB, and with the libraries of our programs.
 WITHOUT_MARIADB = ("corosync, e2fsprogs, iproute2, iputils-ping, libmicrohttpd12, libnl-3-200, libsnmp40, logrotate, nftables, "

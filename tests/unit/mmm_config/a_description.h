@@ -21,10 +21,14 @@ inline NewCluster three_hosts()
         .durability = {}};
 }
 
-inline Wanted wanted_by(const std::string& text)
+/// `included` is read like a second file, whose sections may override those of the first.
+inline Wanted wanted_by(const std::string& text, const std::string& included = {})
 {
     config::MmmFileContents contents;
-    config::parse_mmm_config(text, "cluster.conf", [](auto, const auto&, auto, auto&) {}, contents);
+    for (const auto& each : {text, included}) {
+        config::parse_mmm_config(
+            each, "cluster.conf", [](auto, const auto&, auto, auto&) {}, contents);
+    }
     LoadedFiles files{
         model::mmm_config_of(contents.assignments), contents.errors, contents.warnings, {}};
     for (const auto& fault : model::mmm_faults(files.config)) {

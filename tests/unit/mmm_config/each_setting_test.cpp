@@ -42,6 +42,7 @@ protected:
             {"/etc/my.cnf.d/zz-mmm.cnf", settings_text({model::ServerFamily::mysql, 8, 0}, {})},
             {"/etc/default/sbd", "SBD_WATCHDOG_DEV=/dev/watchdog\nSBD_WATCHDOG_TIMEOUT=5\n"},
             {"/etc/mysql/mmm-ha/ca.pem", ""},
+            {"/etc/mysql/mmm-ha/server.pem", "# for 192.168.0.65 M1\n"},
             {"/var/lib/mmm-ha/account-addresses", "192.168.0.65\n"},
             {passwords_path({}), "[mmm_agent]\npassword=a\n[mmm_replication]\npassword=r\n"}};
         host.answers = {
@@ -65,26 +66,26 @@ protected:
     }
 
     /// A setting at the top may stand only once.
-    [[nodiscard]] std::string text_with(const std::string& lines) const
+    [[nodiscard]] Wanted wanted_with(const std::string& lines) const
     {
         auto kept = split(text, "\n");
         std::erase_if(kept, [&](const std::string& line) {
             const auto name = line.substr(0, line.find(' ') + 1);
             return name.size() > 1 && !name.starts_with('<') && lines.starts_with(name);
         });
-        return cat(join(kept, "\n"), "\n", lines, "\n");
+        return wanted_by(cat(join(kept, "\n"), "\n"), cat(lines, "\n"));
     }
 
     Outcome diff_with(const std::string& lines)
     {
-        const auto wanted = wanted_by(text_with(lines));
+        const auto wanted = wanted_with(lines);
         EXPECT_THAT(wanted.errors, testing::IsEmpty());
         return show_difference(wanted, host, *this, true);
     }
 
     Outcome apply_with(const std::string& lines)
     {
-        return apply(wanted_by(text_with(lines)), {{}, true, true}, host, *this, preflight, {});
+        return apply(wanted_with(lines), {{}, true, true}, host, *this, preflight, {});
     }
 
     /// Without `steps` the change must be carried out.
@@ -127,6 +128,7 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
         {"skip_name_resolve", {"off", "mmm_config host"}},
         {"tls_secret", {"another-secret-of-20-letters", "mmm_config host"}},
         {"monitoring_password", {"other", "mmm_config host"}},
+        {"tls_names", {"db.example.com", "mmm_config host"}},
         {"account_addresses", {"192.168.1.65", "mmm_config host"}},
         {"cluster_name", {"other", "cluster_name mmm"}},
         {"quorum_device", {"arbiter=192.168.0.60", "then mmm_config cluster"}},
@@ -148,7 +150,7 @@ SettingChange change_of(const model::MmmDirective& row, const std::string& name)
           "pcs cluster node add M2 addr=192.168.0.80 --no-watchdog-validation",
           "M2"}},
         {"host->mode",
-         {"master\n</host>\n<role writer>\nhosts M1, M2, slave1\n</role>\n<host slave1>",
+         {"master\n</host>\n<role writer>\nhosts M1, M2, slave1\n</role>\n<host M1>",
           "",
           "slave1"}},
         {"host->mysql_port", {"3307", "pcs resource disable"}},
@@ -230,7 +232,7 @@ TEST_F(AChangedSetting, IsTheOnlyReasonToSetThePasswordOfHaclusterAgain)
     host.files["/etc/shadow"] =
         "root:*:1:\nhacluster:$5$salt$k77jZpax.ME0ujLjJ0a2DHGlhsc1OclchyIopyZj2C6:1:\n";
     EXPECT_TRUE(has_cluster_password(wanted_by(text).config, host));
-    EXPECT_FALSE(has_cluster_password(wanted_by(text + "cluster_password d\n").config, host));
+    EXPECT_FALSE(has_cluster_password(wanted_with("cluster_password d").config, host));
 }
 
 } // namespace

@@ -4,6 +4,8 @@
 #pragma once
 
 #include "lib/base/cat.h"
+#include "lib/base/text.h"
+#include "lib/tools/setup/server_survey.h"
 #include "mmm-compat/mmm_config/prepare_host.h"
 
 #include <map>
@@ -48,6 +50,39 @@ public:
             }
         }
         return std::string();
+    }
+
+    Result<std::string> run_labelled(
+        std::string_view /*label*/,
+        const std::vector<std::string>& argv,
+        std::string_view input) override
+    {
+        return run(argv, input);
+    }
+
+    /// Counts as the command "sql USER", whose answer has tabs between its columns. The answer with
+    /// the key "survey" is a whole report.
+    Result<std::vector<db::Rows>>
+    ask_server(const ServerLogin& login, const std::vector<std::string>& statements) override
+    {
+        const bool is_survey = statements.front().starts_with("SELECT VERSION() AS version");
+        const auto answer =
+            run({"sql", login.account.user},
+                is_survey ? "survey" : cat(join(statements, ";\n"), ";\n"));
+        RETURN_IF_ERROR(answer);
+        std::vector<db::Rows> rows;
+        if (is_survey) {
+            for (const auto& question : survey_questions({})) {
+                rows.push_back(answers_in(*answer)[question.name]);
+            }
+            return rows;
+        }
+        std::vector<db::Rows::Row> lines;
+        for (const auto& line : split(*answer, "\n")) {
+            lines.emplace_back(std::from_range, split(line, "\t"));
+        }
+        rows.assign(statements.size(), db::Rows({"first"}, lines));
+        return rows;
     }
 
     Result<> run_to_its_end(const std::vector<std::string>& argv) override

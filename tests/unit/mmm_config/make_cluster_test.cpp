@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "mmm-compat/mmm_config/fencing_devices.h"
 #include "mmm-compat/mmm_config/make_cluster.h"
+#include "mmm-compat/mmm_config/show_plan.h"
 #include "tests/unit/mmm_config/a_description.h"
 #include "tests/unit/mmm_config/fake_host.h"
 
@@ -182,6 +183,19 @@ TEST(FencingDevices, AreMissingWhereNoneNamesTheHost)
     EXPECT_THAT(missing_devices(config, current), ElementsAre(HasSubstr("power-slave1")));
     current.resources.push_back({.id = "b", .agent = "stonith:y"});
     EXPECT_THAT(missing_devices(config, current), IsEmpty());
+}
+
+TEST(ThePlan, FailsWithoutTheReportOfEachHost)
+{
+    FakeHost host;
+    host.answers = {{"ssh ", Error{Errc::tool_failed, "Permission denied"}}};
+    NoCluster cluster;
+    FakePreflight preflight;
+
+    const auto outcome = show_plan(wanted_three(), {}, {cluster, host, preflight});
+
+    EXPECT_EQ(outcome.exit_status, exit_failed);
+    EXPECT_THAT(outcome.messages, testing::Contains(testing::HasSubstr("Permission denied")));
 }
 
 } // namespace

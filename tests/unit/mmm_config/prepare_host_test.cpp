@@ -39,11 +39,11 @@ protected:
              std::string(
                  "1: lo inet 127.0.0.1/8 scope host lo\n"
                  "2: eth0 inet 192.168.0.66/24 brd 192.168.0.255 scope global eth0\n")},
-            {"AS '#answer'", answers_of_new_server()},
+            {"< survey", answers_of_new_server()},
             {"VERSION()", std::string("1 10.11.6-MariaDB-0+deb12u1-log\n")},
-            {"'';\nSHOW GLOBAL VARIABLES", std::string("have_ssl\tDISABLED\n")},
+            {"< SHOW GLOBAL VARIABLES", std::string("have_ssl\tDISABLED\n")},
             {"FROM mysql.user", std::string("'root'@'localhost'\n")},
-            {"--execute=SELECT 1", Error{Errc::tool_failed, "access denied"}}};
+            {"sql mmm_agent", Error{Errc::tool_failed, "access denied"}}};
     }
 
     Outcome prepare(const HostWish& wish = {})
@@ -84,7 +84,7 @@ TEST_F(Preparing, LeavesAServerInUseToSystemdUnlessItIsAMembers)
 {
     host.answers.insert(
         host.answers.begin(),
-        {"AS '#answer'", answers_of_new_server() + answer_text("tables", "name", {"shop.orders"})});
+        {"< survey", answers_of_new_server() + answer_text("tables", "name", {"shop.orders"})});
 
     EXPECT_THAT(prepare().text, HasSubstr("M2 is ready"));
     EXPECT_THAT(host.files[settings_path], Not(HasSubstr("\nread_only")));
@@ -216,7 +216,7 @@ TEST_F(Preparing, IsNotReadyWithoutPcsd)
 TEST_F(Preparing, NamesTheLineForADataDirectoryElsewhere)
 {
     host.answers.insert(
-        host.answers.begin(), {"'';\nSHOW GLOBAL VARIABLES", std::string("datadir\t/srv/db/\n")});
+        host.answers.begin(), {"< SHOW GLOBAL VARIABLES", std::string("datadir\t/srv/db/\n")});
     host.answers.emplace_back("-ef", Error{Errc::tool_failed, ""});
 
     EXPECT_THAT(prepare().messages, ElementsAre(HasSubstr("write \"mysql_datadir /srv/db\" into")));

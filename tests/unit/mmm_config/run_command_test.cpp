@@ -145,7 +145,7 @@ TEST_F(TheProgram, TakesNoClusterOfSeveralNodesForTheExampleOfDebian)
 
 TEST_F(TheProgram, StartsNoServerInADryRun)
 {
-    const Error stopped{Errc::tool_failed, "stopped"};
+    const Error stopped{Errc::unreachable, "stopped"};
     host.files["/lib/systemd/system/mariadb.service"] = "";
     host.answers = {
         {"address show", std::string("2: eth0 inet 192.168.0.65/24")},

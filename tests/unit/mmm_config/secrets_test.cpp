@@ -126,7 +126,7 @@ TEST(AQuorumDevice, KeepsNoSecret)
     EXPECT_THAT(
         host.commands(),
         testing::IsSupersetOf(
-            {"rm --force /etc/mmm-ha/credentials.cnf", "rm --force /etc/mmm-ha/monitor.cnf.old"}));
+            {"rm -f /etc/mmm-ha/credentials.cnf", "rm -f /etc/mmm-ha/monitor.cnf.old"}));
 }
 
 } // namespace

@@ -5,7 +5,6 @@
 #include "lib/tools/setup/host_plan.h"
 #include "lib/tools/setup/interim_settings.h"
 #include "lib/tools/setup/leave_plan.h"
-#include "mmm-compat/mmm_config/show_plan.h"
 #include "mmm-compat/mmm_config/take_over_steps.h"
 #include "tests/unit/mmm_config/a_description.h"
 #include "tests/unit/mmm_config/a_survey.h"
@@ -341,18 +340,6 @@ TEST(TheAnswersOfAServer, AreReadAsTheClientPrintsThem)
     text += answer_text("tables", "name", {"shop.a\tb\\", "shop.#answer"});
     EXPECT_THAT(survey_of(answers_in(text))->tables, ElementsAre("shop.#answer", "shop.a\tb\\"));
     EXPECT_FALSE(survey_of(answers_in(text.substr(0, text.find("#answer\nlog")))));
-}
-
-TEST(ThePlan, FailsWithoutTheReportOfEachHost)
-{
-    FakeHost host;
-    host.answers = {{"ssh ", Error{Errc::tool_failed, "Permission denied"}}};
-
-    FakePreflight preflight;
-    const auto outcome = show_plan(wanted_three(), {}, host, preflight);
-
-    EXPECT_EQ(outcome.exit_status, exit_failed);
-    EXPECT_THAT(outcome.messages, Contains(StartsWith("M2 was not seen: Permission denied; ")));
 }
 
 } // namespace

@@ -63,12 +63,7 @@ TEST(ATypedLine, MeansWhatItSays)
              {"max_failover_time 2min", "max_failover_time=120"},
              {"bystanders slave1", "bystanders=slave1"},
              {"additional_parameters --a=b --c", "additional_parameters=--a=b --c"},
-             {"<check mysql> # slow disks\ntimeout 5000ms\n</check>", "check_timeout=5"},
-             {"<role writer>\nips 192.168.0.80/24\n</role>", "ip=192.168.0.80"},
-             {"<host M1>\nip [fd00::41]:3306\n</host>", "host_map=M1:fd00::41;slave1:192.168.0.67"},
-             {"<host M1>\nip 192.168.0.65:3307\n</host>\n<host slave1>\nip "
-              "192.168.0.67:3307\n</host>",
-              "replication_port=3307"}}) {
+             {"<check mysql> # slow disks\ntimeout 5000ms\n</check>", "check_timeout=5"}}) {
         EXPECT_THAT(outcome_of_text(least_description + lines), HasSubstr(" " + parameter + " "))
             << lines;
     }
@@ -109,6 +104,46 @@ TEST(AFileOfMmm, KeepsMmmsGrammar)
     EXPECT_THAT(
         outcome_of_text(cat("max_kill_retries = 5", least_description), "/etc/mmm_common.conf"),
         HasSubstr("which MMM reads as part of the value"));
+}
+
+TEST(ATypedAddress, MayHaveAPrefixOrAPort)
+{
+    const auto outcome_with = [](const std::vector<std::pair<std::string, std::string>>& changes) {
+        std::string text = least_description;
+        for (const auto& [before, after] : changes) {
+            text.replace(text.find(before), before.size(), after);
+        }
+        return outcome_of_text(text);
+    };
+    EXPECT_THAT(outcome_with({{".70", ".80/24"}}), HasSubstr(" ip=192.168.0.80 "));
+    EXPECT_THAT(
+        outcome_with({{"192.168.0.65", "[fd00::41]:3306"}}),
+        HasSubstr(" host_map=M1:fd00::41;slave1:192.168.0.67 "));
+    EXPECT_THAT(
+        outcome_with({{".65", ".65:3307"}, {".67", ".67:3307"}}),
+        HasSubstr(" replication_port=3307 "));
+}
+
+TEST(ARepeatedSectionOrList, IsRefusedWithBothLines)
+{
+    EXPECT_THAT(
+        outcome_of_text(cat(least_description, "<host slave1>\nip 192.168.0.68\n</host>\n")),
+        testing::AllOf(HasSubstr("already begins on line 7"), HasSubstr("line 16")));
+    EXPECT_THAT(
+        outcome_of_text(
+            cat(least_description, "<role r>\nips 192.168.0.71\nips 192.168.0.72\n</role>\n")),
+        testing::AllOf(
+            HasSubstr("contradicts line 17; put all items on one line"), HasSubstr("line 18")));
+}
+
+TEST(TooManyHosts, AreRefusedAtTheFirstOneBeyondTheLimit)
+{
+    std::string text = least_description;
+    for (int i = 0; i < 5000; ++i) {
+        text += cat("<host s", i, ">\n</host>\n");
+    }
+    EXPECT_THAT(
+        outcome_of_text(text), testing::AllOf(HasSubstr("at most 32 hosts"), HasSubstr("line 76")));
 }
 
 } // namespace

@@ -34,13 +34,11 @@ TEST(TheMetricsCommandLine, LetsLaterOptionsOverrideThoseOfAUnit)
     EXPECT_EQ(parse_metrics_command({"--output=b", "--listen=127.0.0.1:1"})->kind, Kind::listen);
 }
 
-TEST(TheMetricsCommandLine, RefusesAddressesThatOthersReach)
+TEST(TheMetricsCommandLine, NeedsAnIpAddressAndAPort)
 {
+    EXPECT_TRUE(parse_metrics_command({"--listen", "192.168.0.65:9867"}));
     for (const auto* address :
-         {"0.0.0.0:9867",
-          ":9867",
-          "[::]:80",
-          "192.168.0.65:80",
+         {":9867",
           "localhost:80",
           "127.evil.example:80",
           "127.0.0.1:0",

@@ -3,19 +3,23 @@
 #include "lib/tools/adapters/tls/authority.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/tools/adapters/tls/digest.h"
 #include "lib/tools/adapters/tls/openssl_error.h"
+#include "lib/tools/adapters/tls/subject.h"
 
 #include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
+#include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
 #include <array>
 #include <cstdint>
 #include <ctime>
+#include <span>
 #include <utility>
 
 namespace mmm::tls {
@@ -79,9 +83,14 @@ SharedKey key_in(std::string_view text)
 
 std::string common_name_of(const X509_NAME* name)
 {
-    std::array<char, 256> text{};
-    X509_NAME_get_text_by_NID(name, NID_commonName, text.data(), text.size());
-    return text.data();
+    const int index = X509_NAME_get_index_by_NID(name, NID_commonName, -1);
+    if (index < 0) {
+        return {};
+    }
+    const auto* text = X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, index));
+    const std::span bytes(
+        ASN1_STRING_get0_data(text), static_cast<std::size_t>(ASN1_STRING_length(text)));
+    return {bytes.begin(), bytes.end()};
 }
 
 /// The NIST P-256 key whose number is a digest of the secret, by way of RFC 5915's encoding.
@@ -146,7 +155,6 @@ SharedCertificate signed_certificate(const Subject& subject, X509* issuer, EVP_P
     for (const auto byte : random) {
         serial = serial << 8U | byte;
     }
-    const std::vector<unsigned char> name(subject.name.begin(), subject.name.end());
     auto* const certificate = made.get();
     issuer = issuer == nullptr ? certificate : issuer;
     const auto end = last_day_of_9999 - static_cast<std::time_t>(serial % seconds_of_300_days);
@@ -154,14 +162,7 @@ SharedCertificate signed_certificate(const Subject& subject, X509* issuer, EVP_P
                  ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate), serial) == 1 &&
                  ASN1_TIME_set_string_X509(X509_getm_notBefore(certificate), valid_from) == 1 &&
                  ASN1_TIME_set(X509_getm_notAfter(certificate), end) != nullptr &&
-                 X509_NAME_add_entry_by_NID(
-                     X509_get_subject_name(certificate),
-                     NID_commonName,
-                     MBSTRING_ASC,
-                     name.data(),
-                     static_cast<int>(name.size()),
-                     -1,
-                     0) == 1 &&
+                 set_subject(certificate, subject.name) &&
                  X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) == 1 &&
                  X509_set_pubkey(certificate, subject.key) == 1;
     X509V3_CTX context{};
@@ -204,7 +205,17 @@ Result<std::string> Authority::issue(
     const std::optional<ServersOwnAuthority>& earlier) const
 {
     // As MySQL's own: some clients offer no cipher for another kind of key.
-    constexpr unsigned key_bits = 2048;
+    constexpr int level_of_128_bits = 3;
+    const std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> policy(
+        SSL_CTX_new(TLS_method()), SSL_CTX_free);
+    // A server does not start with a key that the host's OpenSSL finds too short.
+    const unsigned key_bits =
+        policy && SSL_CTX_get_security_level(policy.get()) >= level_of_128_bits ? 3072 : 2048;
+    std::vector<std::string> names;
+    names.reserve(addresses.size());
+    for (const auto& address : addresses) {
+        names.push_back(cat(net::parse_ip_address(address) ? "IP:" : "DNS:", address));
+    }
     const SharedKey key(EVP_RSA_gen(key_bits), EVP_PKEY_free);
     const auto certificate =
         !key ? nullptr
@@ -215,7 +226,7 @@ Result<std::string> Authority::issue(
                      {NID_key_usage, "critical,digitalSignature,keyEncipherment"},
                      {NID_ext_key_usage, "serverAuth"},
                      {NID_authority_key_identifier, "keyid"},
-                     {NID_subject_alt_name, cat("IP:", join(addresses, ",IP:"))}}},
+                     {NID_subject_alt_name, join(names, ",")}}},
                    certificate_.get(),
                    key_.get());
     if (!certificate) {

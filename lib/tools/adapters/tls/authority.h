@@ -32,8 +32,8 @@ public:
 
     [[nodiscard]] std::string certificate() const;
 
-    /// Returns a new key, its certificate for these addresses, and the chain to this authority.
-    /// With `earlier`, clients that trust that authority accept the certificate too.
+    /// Returns a new key, its certificate for these addresses and DNS names, and the chain to this
+    /// authority. With `earlier`, clients that trust that authority accept the certificate too.
     [[nodiscard]] Result<std::string> issue(
         const std::vector<std::string>& addresses,
         const std::optional<ServersOwnAuthority>& earlier) const;

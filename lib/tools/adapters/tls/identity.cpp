@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/tools/adapters/tls/openssl_error.h"
+#include "lib/tools/adapters/tls/subject.h"
 
 #include <openssl/evp.h>
 #include <openssl/x509.h>
@@ -22,22 +23,13 @@ constexpr int version_3 = 2;
 /// The serial number has to differ between certificates of one name, and is nobody's secret.
 bool fill_in(X509* certificate, EVP_PKEY* key)
 {
-    auto* name = X509_get_subject_name(certificate);
-    const std::string common_name = "mmm-ha transfer";
     return X509_set_version(certificate, version_3) == 1 &&
            ASN1_INTEGER_set(X509_get_serialNumber(certificate), 1) == 1 &&
            X509_gmtime_adj(X509_getm_notBefore(certificate), valid_before_seconds) != nullptr &&
            X509_gmtime_adj(X509_getm_notAfter(certificate), valid_after_seconds) != nullptr &&
-           X509_NAME_add_entry_by_txt(
-               name,
-               "CN",
-               MBSTRING_ASC,
-               reinterpret_cast<const unsigned char*>(common_name.c_str()),
-               -1,
-               -1,
-               0) == 1 &&
-           X509_set_issuer_name(certificate, name) == 1 && X509_set_pubkey(certificate, key) == 1 &&
-           X509_sign(certificate, key, EVP_sha256()) > 0;
+           set_subject(certificate, "mmm-ha transfer") &&
+           X509_set_issuer_name(certificate, X509_get_subject_name(certificate)) == 1 &&
+           X509_set_pubkey(certificate, key) == 1 && X509_sign(certificate, key, EVP_sha256()) > 0;
 }
 
 } // namespace

@@ -166,13 +166,11 @@ Result<std::size_t> Stream::again_until_done(
                     ": ",
                     system == 0 ? "the connection has ended" : errno_text(system))};
         default: {
-#ifdef SSL_R_UNEXPECTED_EOF_WHILE_READING // from OpenSSL 3 on
             if (ERR_GET_REASON(ERR_peek_error()) == SSL_R_UNEXPECTED_EOF_WHILE_READING) {
                 ERR_clear_error();
                 return Error{
                     Errc::unreachable, cat("could not ", what, ": the connection has ended")};
             }
-#endif
             const bool expected =
                 SSL_get_verify_result(parts_->ssl.get()) != X509_V_ERR_CERT_UNTRUSTED;
             auto error = openssl_error(what);

@@ -6,6 +6,7 @@
 #include "lib/base/ip_address.h"
 #include "lib/base/text.h"
 #include "lib/model/host/host_report.h"
+#include "lib/model/server/server_options.h"
 
 #include <algorithm>
 #include <array>
@@ -20,6 +21,18 @@ const MmmValues* find(const std::vector<MmmValues>& list, std::string_view name)
 {
     const auto found = std::ranges::find(list, name, &MmmValues::name);
     return found == list.end() ? nullptr : &*found;
+}
+
+bool has_many_values(MmmSection section, const std::string& option)
+{
+    return section == MmmSection::server && adds_up(list_options({}, {"--" + option}).front().name);
+}
+
+std::vector<std::string> all_values_of(const MmmEntry& entry)
+{
+    auto values = entry.earlier;
+    values.push_back(entry.value);
+    return values;
 }
 
 /// The section that an assignment belongs to; a named one comes into being with its first line.
@@ -116,13 +129,21 @@ void MmmValues::begin_at(MmmPlace place)
 
 void MmmValues::set(const std::string& directive, std::string value, MmmPlace place)
 {
-    given_[directive] = MmmEntry{std::move(value), std::move(place)};
+    MmmEntry entry{std::move(value), std::move(place)};
+    if (const auto before = given_.find(directive);
+        before != given_.end() && has_many_values(section_, directive)) {
+        entry.earlier = all_values_of(before->second);
+    }
+    given_[directive] = std::move(entry);
 }
 
 void MmmValues::complete_from(const MmmValues& defaults)
 {
     for (const auto& [directive, entry] : defaults.given_) {
-        given_.try_emplace(directive, entry);
+        const auto [own, is_new] = given_.try_emplace(directive, entry);
+        if (!is_new && has_many_values(section_, directive)) {
+            own->second.earlier.insert_range(own->second.earlier.begin(), all_values_of(entry));
+        }
     }
 }
 

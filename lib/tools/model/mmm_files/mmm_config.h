@@ -19,6 +19,8 @@ namespace mmm::model {
 struct MmmEntry {
     std::string value;
     MmmPlace place = {};
+    /// The values before this one, of a server's option whose values add up.
+    std::vector<std::string> earlier = {};
 };
 
 /// The values of one section. Asking for a directive that the section does not know is a
@@ -60,7 +62,7 @@ public:
     void begin_at(MmmPlace place);
     void set(const std::string& directive, std::string value, MmmPlace place = {});
 
-    /// Takes what is not given here from there.
+    /// Takes what is not given here from there, and the values that add up.
     void complete_from(const MmmValues& defaults);
 
 private:

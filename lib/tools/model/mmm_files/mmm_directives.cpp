@@ -269,6 +269,14 @@ constexpr std::array table{
         .is_ours = true},
     MmmDirective{
         .section = Section::top,
+        .name = "tls_names",
+        .type = names,
+        .here = "DNS names and further addresses by which applications verify the servers; the "
+                "hosts' own names and all addresses of this file are always included",
+        .taken_over = true,
+        .is_ours = true},
+    MmmDirective{
+        .section = Section::top,
         .name = "account_addresses",
         .type = names,
         .here = "addresses other than their ip from which the hosts log in to each other",
