@@ -133,7 +133,7 @@ likely_holder(const model::LockWait& wait, const Rows& sessions, const Rows& tra
         }
         const auto row = row_with(sessions, "Id", transactions.text(i, "session"));
         if (!row) {
-            return "no session (XA RECOVER lists it, unless it is being rolled back)";
+            return model::holder_without_session;
         }
         if (lock_in(sessions.text(*row, "State")) == Lock::none &&
             sessions.text(*row, "User") != "system user") {

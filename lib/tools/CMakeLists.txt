@@ -14,7 +14,7 @@ mmm_library(mmm_tools_model
     model/control/quarantine_end.cpp model/control/remembered_rules.cpp model/control/restart_plan.cpp
     model/control/running_transfers.cpp model/control/warm_plan.cpp model/control/site_differences.cpp model/control/wrapped_text.cpp
     model/findings/address_rules.cpp model/findings/cluster_rules.cpp model/findings/data_rules.cpp model/findings/disk_rules.cpp model/findings/finding.cpp
-    model/findings/client_rules.cpp model/findings/host_rules.cpp model/findings/writer_rules.cpp
+    model/findings/client_rules.cpp model/findings/host_rules.cpp model/findings/silent_writer.cpp model/findings/writer_rules.cpp
     model/forecast/commit_forecast.cpp model/forecast/drill_plan.cpp model/forecast/loss_forecast.cpp
     model/forecast/promotion_forecast.cpp model/forecast/takeover_time.cpp model/forecast/votes.cpp
     model/mmm_files/haproxy_text.cpp model/mmm_files/mmm_accounts.cpp model/mmm_files/mmm_cluster_plan.cpp
@@ -23,7 +23,7 @@ mmm_library(mmm_tools_model
     model/mmm_files/typed_value.cpp model/mmm_files/votes_and_fencing.cpp
     model/monitoring/alert_event.cpp model/monitoring/cluster_snapshot.cpp model/monitoring/hook_event.cpp
     model/monitoring/metric_text.cpp model/monitoring/mib_values.cpp model/monitoring/status_formats.cpp
-    model/monitoring/status_text.cpp model/monitoring/status_view.cpp
+    model/monitoring/recent_failover.cpp model/monitoring/status_text.cpp model/monitoring/status_view.cpp
     model/report/log_hours.cpp model/report/redaction.cpp
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp

@@ -152,6 +152,23 @@ command::Words nearest_commands(const ControlDeclaration& declaration, std::stri
     return nearest;
 }
 
+/// The commands of MySQL-MMM in its own words, and then ours, except for those already shown.
+std::string command_list(const ControlDeclaration& declaration, const command::Words& shown)
+{
+    auto text = cat(usage_lines(declaration, true, {}), "\nMore commands:\n");
+    for (const auto& usage : declaration.usages()) {
+        if (!usage.is_of_mmm && !contains(shown, usage.name())) {
+            text += help_line(usage.syntax, usage.help);
+        }
+    }
+    return cat(
+        text,
+        help_line("<command> --json", "answer in JSON, for every command that reports"),
+        help_line("--strict <command>", "MMM's commands too exit with 1 or 2 on an error"),
+        help_line("help <command>", "explain the options of <command>, with an example"),
+        help_line("<command> --help", "the same"));
+}
+
 /// True for any other word too: MMM has answered it as an invalid command.
 bool is_command_of_mmm(const command::Words& words)
 {
@@ -192,15 +209,12 @@ std::string help_text(std::string_view name)
         const bool is_of_mmm = !usage_lines(declaration, true, name).empty();
         return cat(forms_of(declaration, name), "\n", details_text(*details, is_of_mmm));
     }
-    return cat(
-        "Valid commands are:\n",
-        usage_lines(declaration, true, {}),
-        "\nMore commands:\n",
-        usage_lines(declaration, false, {}),
-        help_line("<command> --json", "answer in JSON, for every command that reports"),
-        help_line("--strict <command>", "MMM's commands too exit with 1 or 2 on an error"),
-        help_line("help <command>", "explain the options of <command>, with an example"),
-        help_line("<command> --help", "the same"));
+    const command::Words everyday{"status", "why", "switchover", "restart", "history"};
+    std::string text = "Everyday commands:\n";
+    for (const auto& command : everyday) {
+        text += usage_lines(declaration, false, command);
+    }
+    return cat(text, "\nCommands of MySQL-MMM:\n", command_list(declaration, everyday));
 }
 
 std::string invalid_command_reply(std::string_view line)
@@ -223,8 +237,9 @@ std::string invalid_command_reply(std::string_view line)
             "' explains the options.\n");
     }
     const auto nearest = is_known ? command::Words() : nearest_commands(declaration, typed);
-    return nearest.empty() ? cat(invalid, "\n\n", help_text())
-                           : cat(invalid, ". Did you mean '", join(nearest, "' or '"), "'?");
+    return nearest.empty()
+               ? cat(invalid, "\n\nValid commands are:\n", command_list(declaration, {}))
+               : cat(invalid, ". Did you mean '", join(nearest, "' or '"), "'?");
 }
 
 } // namespace mmm::control

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/model/host/reported_settings.h"
@@ -86,6 +87,19 @@ private:
     model::RestartScene scene()
     {
         return {look_.cluster, look_.roles, cluster_.wall_clock_ms() / 1000};
+    }
+
+    /// The servers are asked only if the hosts' reports alone speak against the restart.
+    std::optional<std::string> obstacle_to_restart()
+    {
+        auto now = scene();
+        if (!model::obstacle_to_restart(now, host())) {
+            return std::nullopt;
+        }
+        if (const auto asked = observe()) {
+            now.acknowledging = model::acknowledging_hosts(*asked);
+        }
+        return model::obstacle_to_restart(now, host());
     }
 
     /// refresh() keeps no look that lacks the host.
@@ -177,7 +191,7 @@ private:
         }
         for (const auto& name : left_) {
             host_ = name;
-            if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
+            if (auto obstacle = obstacle_to_restart()) {
                 return not_restarted(std::move(*obstacle));
             }
             if (is_of_all() && host().state != model::HostState::online) {
@@ -304,7 +318,7 @@ private:
 
     Result<> begin_standby()
     {
-        if (auto obstacle = model::obstacle_to_restart(scene(), host())) {
+        if (auto obstacle = obstacle_to_restart()) {
             return not_restarted(std::move(*obstacle));
         }
         if (host().promoted) {
@@ -320,7 +334,7 @@ private:
         free = free ? refresh_between_steps() : free;
         if (free && host().promoted) {
             free = not_restarted("it has become the writer meanwhile");
-        } else if (auto obstacle = model::obstacle_to_restart(scene(), host()); free && obstacle) {
+        } else if (auto obstacle = obstacle_to_restart(); free && obstacle) {
             free = not_restarted(std::move(*obstacle));
         }
         if (!free) {
@@ -328,7 +342,8 @@ private:
             return free;
         }
         tell("stopping its server");
-        cluster_.log(cat("restart of ", host_, ", asked for by ", to_text(cluster_.requester())));
+        const auto who = cluster_.requester();
+        cluster_.log(formatted("{}@{} restarted {}", who.user, who.node, host_));
         return write("standby", "on");
     }
 

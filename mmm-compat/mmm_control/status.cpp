@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/surroundings.h"
+#include "lib/config/history_file.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/observe.h"
 #include "lib/tools/adapters/backup_times_file.h"
@@ -64,8 +65,7 @@ Reply status_once(const CommandLine& line, const CommandContext& context, Limits
         limits.status = check_patience;
     }
     const auto look = look_at_cluster(context.cluster, line.cluster, limits);
-    const auto snapshot =
-        model::make_snapshot(observe_all(look, context, limits), {}, local_time_and_zone);
+    const auto snapshot = snapshot_of(look, context, limits);
     if (line.command->check) {
         auto [text, exit_status] =
             model::check_result(confirm_problems(snapshot.assessment, line, context, limits));
@@ -119,6 +119,14 @@ Reply status(const CommandLine& line, const CommandContext& context, const Limit
 {
     return line.command->watch ? watch_status(line, context, limits)
                                : status_once(line, context, limits);
+}
+
+model::ClusterSnapshot
+snapshot_of(const Result<ClusterLook>& look, const CommandContext& context, const Limits& limits)
+{
+    auto seen = observe_all(look, context, limits);
+    const auto history = config::HistoryFile(seen.roles.database, context.history_directory).read();
+    return model::make_snapshot(std::move(seen), history.value_or({}), local_time_and_zone);
 }
 
 model::Observation

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/tools/model/findings/finding.h"
+#include "lib/tools/model/monitoring/cluster_snapshot.h"
 #include "mmm-compat/mmm_control/commands.h"
 
 namespace mmm::control {
@@ -15,5 +16,9 @@ Reply status(const CommandLine& line, const CommandContext& context, const Limit
 /// What "status" and "why" go by. The servers are asked with the agent's account.
 model::Observation
 observe_all(const Result<ClusterLook>& look, const CommandContext& context, const Limits& limits);
+
+/// observe_all() with its assessment, and with the moves in this node's history.
+model::ClusterSnapshot
+snapshot_of(const Result<ClusterLook>& look, const CommandContext& context, const Limits& limits);
 
 } // namespace mmm::control

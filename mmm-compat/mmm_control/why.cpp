@@ -3,9 +3,10 @@
 #include "mmm-compat/mmm_control/why.h"
 
 #include "lib/base/cat.h"
-#include "lib/base/clock.h"
+#include "lib/base/foreign_text.h"
 #include "lib/base/json.h"
 #include "lib/tools/model/control/wrapped_text.h"
+#include "lib/tools/model/monitoring/recent_failover.h"
 #include "mmm-compat/mmm_control/status.h"
 
 #include <algorithm>
@@ -47,14 +48,18 @@ Reply why(const CommandLine& line, const CommandContext& context, const Limits& 
     if (!host.empty() && look->roles.find_host(host) == nullptr) {
         return Reply{cat("ERROR: Unknown host name '", host, "'!")};
     }
-    const auto findings =
-        model::assess(observe_all(look, context, limits), local_time_and_zone).about(host);
+    const auto snapshot = snapshot_of(look, context, limits);
+    const auto findings = snapshot.assessment.about(host);
     Reply reply;
     reply.is_bad_news = std::ranges::any_of(findings, &model::Finding::is_problem);
     if (line.command->json) {
         reply.output =
             Json::object({{"findings", Json::array(findings, model::finding_json)}}).spaced();
         return reply;
+    }
+    if (const auto last = model::recent_failover(snapshot.moves, snapshot.taken_at);
+        !last.empty()) {
+        reply.output = cat(model::wrap_text(printable(last), context.width, 2), "\n");
     }
     for (const auto& finding : findings) {
         reply.output += why_lines(finding, context.width);

@@ -78,7 +78,7 @@ class TheStatusPage(ClusterTest):
     def test_after_a_fencing_test_a_backup_and_a_comparison(self):
         """Its picture is docs/status-page.png."""
         self.open_page()
-        self.see(("#facts dd", "untried"), ("#facts dd", "never (mmm_control compare)"))
+        self.see(("#facts dd", "would be fenced by"), ("#facts dd", "never (mmm_control compare)"))
         writer, other = self.masters()
         lab("power", writer, "off")
         self.wait(f"writer={other}")
@@ -86,7 +86,7 @@ class TheStatusPage(ClusterTest):
         self.wait_until_whole()
         self.run_on("slave1", "mmm_backup", "--dest-dir", "/var/lib/backups")
         self.run_on(other, "mmm_control", "--strict", "compare")
-        self.see(("#facts dd", "last worked"), ("#facts dd", " ago"),
+        self.see(("#facts dd", "was fenced by"), ("#facts dd", " ago"),
                  ("#facts dd", f"{writer}, slave1 equal to {other}"),
                  (f".link[data-from={writer}][data-to={other}]", "0 s"))
         self.see_all_well(other, writer)

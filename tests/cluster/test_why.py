@@ -53,7 +53,7 @@ class Why(MovesOnAServer):
         # Scores reach the cluster a moment after the hosts are ONLINE.
         self.assert_says(f"writer: {other} would be promoted if {writer} were lost: score ", "it replicates and is not behind")
         lines = self.why()
-        self.assertIn(f"writer: {writer} is the writer and has the role writer", lines)
+        self.assertIn(f"writer: {writer} is the writer", lines)
         self.assertEqual(lines[-1], "readers: every host has a reader address")
         self.assertEqual([line for line in lines if line.startswith("cluster:") or ". Next: " in line], [])
 

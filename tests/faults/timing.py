@@ -54,7 +54,7 @@ def the_history_tells_what_a_lost_host_has_cost(scene):
     for told in (move["outage"]["total_ms"], move["interruption_ms"]):
         assert abs(told - waited) < patient(1000), f"the history says {told} ms; the client has waited {waited:.0f} ms"
     switch_on(scene, scene.writer_)
-    assert f"{scene.writer_} by power, last worked" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
+    assert f"{scene.writer_} was fenced by power" in " ".join(scene.shell("slave1", "mmm_control status; :").split())
 
 
 @scenario(moves=1, lab=(*BY_SWITCH, "--nodes", "M1,M2,slave1,slave2,slave3,slave4,slave5"), longest=12)

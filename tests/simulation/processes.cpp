@@ -83,6 +83,11 @@ std::optional<pid_t> find_server(const Settings& /*settings*/)
     return pid == 0 ? std::nullopt : std::optional<pid_t>(pid);
 }
 
+std::optional<pid_t> pid_from_file(const Settings& /*settings*/)
+{
+    return std::nullopt;
+}
+
 std::optional<pid_t> find_killed_server(const Settings& /*settings*/)
 {
     return std::nullopt;
@@ -177,6 +182,12 @@ std::vector<LogEnd> ends_of_logs(const Settings& /*settings*/)
 ServerWords read_server_words(const Settings& /*settings*/, const std::vector<LogEnd>& /*ends*/)
 {
     return {"its log", {}};
+}
+
+std::string
+cause_of_crash(const Settings& /*settings*/, const std::vector<LogEnd>& /*logs*/, pid_t /*pid*/)
+{
+    return {};
 }
 
 // hung_server.h: no simulated server hangs.

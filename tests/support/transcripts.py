@@ -32,7 +32,7 @@ def read(situation):
             elif match := re.fullmatch(r"\[(\d+)\]", line):
                 call.status = int(match[1])
             elif line and line[0] in " -+":
-                _add(call, line[0], [line[1:]] if line[1:] != "<help>" else help_lines())
+                _add(call, line[0], _expand(line[1:]))
     return sections
 
 
@@ -41,8 +41,11 @@ def _add(call, mark, lines):
     call.ours += lines if mark in " +" else []
 
 
-def help_lines():
-    return read("healthy")["help"][0].ours
+def _expand(line):
+    if line not in ("<help>", "<our help>"):
+        return [line]
+    own, invalid = read("healthy")["help"]
+    return own.ours if line == "<our help>" else invalid.ours[2:]
 
 
 def situations():

@@ -17,6 +17,9 @@ constexpr std::uint64_t least_inserts = 3;
 constexpr std::uint64_t many_inserts = 50;
 
 constexpr const char* end_lock_holder = "let that work finish, or end it (SHOW PROCESSLIST, KILL)";
+constexpr const char* end_prepared =
+    "finish that XA transaction on the writer. If it is already finished there, the replica is "
+    "deadlocked: see \"XA\" in applications.md";
 constexpr unsigned too_many_connections = 1040;
 constexpr unsigned no_answer_in_time = 2013;
 
@@ -73,7 +76,7 @@ std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
             {Trouble::applier_blocked,
              cat("its replication waits for a client's lock",
                  holder_or(*look.applier_waits_for, "a backup")),
-             end_lock_holder});
+             *look.applier_waits_for == holder_without_session ? end_prepared : end_lock_holder});
     }
     if (look.wait.time >= long_lock_wait) {
         doubts.push_back(

@@ -15,6 +15,10 @@
 
 namespace mmm::model {
 
+/// LockWait::holder for a transaction without a session.
+inline constexpr const char* holder_without_session =
+    "no session (XA RECOVER lists it, unless it is being rolled back)";
+
 /// The client that has waited longest for a row or a table.
 struct LockWait {
     std::chrono::seconds time{0};

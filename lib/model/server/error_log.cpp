@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 namespace mmm::model {
@@ -235,6 +236,35 @@ std::optional<LoggedDamage> damage_in_log(std::string_view text, std::optional<L
         }
     }
     return known;
+}
+
+std::vector<std::string> last_errors_in_log(std::string_view text)
+{
+    constexpr std::size_t most_errors = 3;
+    constexpr std::array<std::string_view, 2> crashes{"got signal", "Assertion failure"};
+    std::vector<std::string> errors;
+    bool has_crashed = false; // the report that follows quotes the statement of a client
+    for (const auto& line : split(text, "\n")) {
+        const bool is_error = line.contains(error_tag);
+        if (!is_error && has_level(line)) {
+            errors.clear();
+            has_crashed = false;
+        } else if (!has_crashed && (is_error || has_any(line, crashes))) {
+            errors.push_back(as_reason(is_error ? behind_tags(line) : line));
+            has_crashed = line.contains(crashes.front());
+        }
+    }
+    errors.erase(errors.begin(), errors.end() - std::ssize(errors | std::views::take(most_errors)));
+    return errors;
+}
+
+std::optional<std::string> oom_kill_in(std::string_view kernel_log, std::int64_t pid)
+{
+    const auto at = kernel_log.rfind(cat("Killed process ", pid, " ("));
+    if (at == std::string_view::npos) {
+        return std::nullopt;
+    }
+    return as_reason(kernel_log.substr(at, kernel_log.find('\n', at) - at));
 }
 
 bool has_died_of_damage(std::string_view text)

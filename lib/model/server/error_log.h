@@ -5,6 +5,7 @@
 
 #include "lib/model/server/server_options.h"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -27,6 +28,13 @@ std::string log_index_file(const OptionList& options, std::string_view datadir);
 /// without time and tags. Option values and parts of statements are left out, because they may be
 /// passwords. Empty if no line is an error.
 std::optional<std::string> reason_in_log(std::string_view text);
+
+/// Returns the errors at the end of the log of a server that has crashed, three at most, and in the
+/// form of reason_in_log(). An error that ordinary messages have followed did not end the server.
+std::vector<std::string> last_errors_in_log(std::string_view text);
+
+/// The kernel's message that it has killed this process for lack of memory, or nothing.
+std::optional<std::string> oom_kill_in(std::string_view kernel_log, std::int64_t pid);
 
 struct LoggedDamage {
     std::string file; ///< as the server names it; empty if it does not

@@ -9,6 +9,7 @@
 #include "lib/node/binlog_archive.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
+#include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/recovery/roll_back.h"
 #include "ocf-agent/mysql/server/disk_room.h"
 
@@ -20,6 +21,17 @@ namespace mmm::mysql {
 namespace {
 
 using std::chrono::milliseconds;
+
+/// Done at the next start, so that reading the logs delays no failover. A server that shuts down
+/// cleanly removes its pid file.
+void note_cause_of_crash(
+    const ocf::Call& call, const Settings& settings, const std::vector<LogEnd>& logs)
+{
+    const auto pid = pid_from_file(settings);
+    if (const auto cause = pid ? cause_of_crash(settings, logs, *pid) : ""; !cause.empty()) {
+        note_event(settings.resource, {0, call.environment.node, cause});
+    }
+}
 
 /// So often a server may end by itself when it shall take back what nobody acknowledged.
 constexpr int most_own_ends = 2;
@@ -84,6 +96,7 @@ Launch::begin(const ocf::Call& call, const Settings& settings, std::optional<pid
         return Launch(*running, Recovery::commit, std::move(logs), false);
     }
     RETURN_IF_ERROR(check_for_obstacles(settings));
+    note_cause_of_crash(call, settings, logs);
     const auto noted = note_unchecked_crash(call, settings);
     if (!noted && model::needs_proof(settings.durability)) {
         return Error(noted.error()).during("recording that the server has crashed");

@@ -7,7 +7,9 @@
 #include "lib/base/confinement.h"
 #include "lib/base/errno_text.h"
 #include "lib/base/file_lock.h"
+#include "lib/base/format.h"
 #include "lib/base/surroundings.h"
+#include "lib/base/text.h"
 #include "lib/model/server/error_log.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/read_options.h"
@@ -16,6 +18,7 @@
 
 #include <fcntl.h>
 #include <pwd.h>
+#include <sys/klog.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -23,6 +26,7 @@
 #include <array>
 #include <chrono>
 #include <cstdio>
+#include <ranges>
 #include <utility>
 
 namespace mmm::mysql {
@@ -191,6 +195,26 @@ ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd
         }
     }
     return words;
+}
+
+std::string cause_of_crash(const Settings& settings, const std::vector<LogEnd>& logs, pid_t pid)
+{
+    constexpr int read_all = 3; // SYSLOG_ACTION_READ_ALL
+    std::string kernel_log(most_to_read, '\0');
+    const auto size = ::klogctl(read_all, kernel_log.data(), static_cast<int>(kernel_log.size()));
+    kernel_log.resize(static_cast<std::size_t>(std::max(size, 0)));
+    if (const auto kill = model::oom_kill_in(kernel_log, pid)) {
+        return formatted("the kernel killed its server for lack of memory: {}", *kill);
+    }
+    // The last one is log_error, if the server has that option.
+    for (const auto& log : logs | std::views::reverse) {
+        const auto errors = model::last_errors_in_log(read_behind({log.file, 0}, settings));
+        if (!errors.empty()) {
+            return formatted(
+                "its server crashed, and {} ends with: {}", log.file, join(errors, "; "));
+        }
+    }
+    return {};
 }
 
 std::string read_new_lines(const Settings& settings, LogEnd& end)

@@ -40,6 +40,9 @@ struct ServerWords {
 
 ServerWords read_server_words(const Settings& settings, const std::vector<LogEnd>& ends);
 
+/// Why the last server has crashed, as far as the kernel or its own logs tell; otherwise empty.
+std::string cause_of_crash(const Settings& settings, const std::vector<LogEnd>& logs, pid_t pid);
+
 /// Returns the whole lines after `end`, of the last megabyte at most, and moves `end` behind them.
 std::string read_new_lines(const Settings& settings, LogEnd& end);
 

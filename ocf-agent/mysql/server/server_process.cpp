@@ -142,17 +142,6 @@ bool runs_server(pid_t pid, const Settings& settings)
            has_account_of_server(pid, settings);
 }
 
-std::optional<pid_t> pid_from_file(const Settings& settings)
-{
-    const auto file = open_guarded(settings.pid_file, O_RDONLY | O_NONBLOCK);
-    std::array<char, 32> buffer{};
-    const auto got = file.valid() ? ::read(file.get(), buffer.data(), buffer.size()) : -1;
-    if (got <= 0) {
-        return std::nullopt;
-    }
-    return parse_number<pid_t>(trim({buffer.data(), static_cast<std::size_t>(got)}));
-}
-
 /// SO_PEERCRED of a connected unix socket names the process that called listen(). Connecting works
 /// against a stopped (SIGSTOP) server as well.
 std::optional<pid_t> pid_from_socket(const Settings& settings)
@@ -288,6 +277,17 @@ std::vector<std::string> server_environment(std::vector<std::string> variables)
 }
 
 } // namespace
+
+std::optional<pid_t> pid_from_file(const Settings& settings)
+{
+    const auto file = open_guarded(settings.pid_file, O_RDONLY | O_NONBLOCK);
+    std::array<char, 32> buffer{};
+    const auto got = file.valid() ? ::read(file.get(), buffer.data(), buffer.size()) : -1;
+    if (got <= 0) {
+        return std::nullopt;
+    }
+    return parse_number<pid_t>(trim({buffer.data(), static_cast<std::size_t>(got)}));
+}
 
 bool is_alive(pid_t pid)
 {

@@ -14,6 +14,9 @@
 
 namespace mmm::mysql {
 
+/// The number in the pid file, whether or not that process exists.
+std::optional<pid_t> pid_from_file(const Settings& settings);
+
 /// Finds this instance's server, whoever started it. Tries the pid file, then the process that
 /// listens on the socket, then the process that works in the data directory: during crash recovery
 /// a server has neither pid file nor socket. Empty if there is no such process, or it was killed

@@ -139,8 +139,8 @@ class Usage(MmmControlTest):
     def test_helps_without_a_cluster_and_ends_with_an_empty_line(self):
         self.install("crm_mon", DISCONNECTED)
         done = self.run_it("help")
-        self.assertTrue(done.stdout.startswith("Valid commands are:\n    help      "))
-        self.assertIn(" - set role with ip <ip> to host <host>\n\nMore commands:\n    status [", done.stdout)
+        self.assertTrue(done.stdout.startswith("Everyday commands:\n    status ["))
+        self.assertIn(" - set role with ip <ip> to host <host>\n\nMore commands:\n    plan ", done.stdout)
         self.assertTrue(done.stdout.endswith(" - the same\n\n"))
         self.assertIn("    --strict <command>  ", done.stdout)
         self.assertEqual(self.run_it("--help").stdout, done.stdout)
@@ -154,7 +154,8 @@ class Usage(MmmControlTest):
         self.assertEqual((done.returncode, self.run_it("--strict", "shwo").returncode), (0, 2))
 
     def test_repeats_an_invalid_command_before_the_help(self):
-        help_text = self.run_it("help").stdout
+        help_text = self.run_it("foo").stdout.removeprefix("Invalid command 'foo'\n\n")
+        self.assertTrue(help_text.startswith("Valid commands are:\n    help      "), help_text)
         for line in ("foo", "show extra", "set_online", "move_role writer M2 M1", "foo --help"):
             self.check(line, f"Invalid command '{line}'\n\n{help_text}")
         self.assertEqual(self.run_it("").stdout, f"Invalid command ''\n\n{help_text}")
@@ -402,7 +403,7 @@ class Explaining(MmmControlTest):
             "Next: crm_resource --resource power --meta --set-parameter failure-timeout --parameter-value 60s\n"
             "cluster: if the fencing device power is moved to another host during a failover, the failover may wait for it (no "
             "resource-stickiness). Next: crm_resource --resource power --meta --set-parameter resource-stickiness --parameter-value 1\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
         self.assertNotIn("slave1", self.run_it("why", "M1").stdout)

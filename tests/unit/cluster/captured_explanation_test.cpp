@@ -64,7 +64,7 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "healthy",
             "configuration",
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
@@ -73,7 +73,7 @@ INSTANTIATE_TEST_SUITE_P(
             "standby",
             "configuration",
             "slave1: is in standby. Next: pcs node unstandby slave1\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
@@ -83,7 +83,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M1: the constraint cli-ban-mysql-clone-on-M1 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
             "writer: no other host could take over if M2 were lost\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
@@ -92,7 +92,7 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: no other host could take over if M2 were lost\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
@@ -102,7 +102,7 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: mysql-clone is unmanaged (is-managed=false): the cluster does not start, "
             "stop or move it. Next: pcs resource manage mysql-clone\n"
             "writer: no other host could take over if M2 were lost\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
@@ -112,7 +112,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M2: is in maintenance, so the cluster changes nothing on this host. Next: pcs node "
             "unmaintenance M2\n"
             "readers: M1 has no address of the role reader\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"},
@@ -124,7 +124,7 @@ INSTANTIATE_TEST_SUITE_P(
             "T1795260795 (migration-threshold=1, failure-timeout=5s). Next: fix the cause, then "
             "pcs resource cleanup mysql node=M2\n"
             "writer: no other host could take over if M1 were lost\n"
-            "writer: M1 is the writer and has the role writer\n"
+            "writer: M1 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
@@ -133,7 +133,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "writer: no other host could take over if M2 were lost\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
@@ -146,12 +146,12 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: no other host could take over if M2 were lost\n"
             "M1: is out of this host's sight, and may be running\n"
             "slave1: is out of this host's sight, and may be running\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "healthy",
             "moving",
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
@@ -167,7 +167,7 @@ INSTANTIATE_TEST_SUITE_P(
         Situation{
             "healthy",
             "configuration",
-            "writer: M1 is the writer and has the role writer\n"
+            "writer: M1 is the writer\n"
             "writer: M2 would be promoted if M1 were lost: score 499, it replicates and is not "
             "behind\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
@@ -179,7 +179,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M2: the constraint cli-ban-mysql-clone-on-M2 keeps the database from running on this "
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M2\n"
             "writer: no other host could take over if M1 were lost\n"
-            "writer: M1 is the writer and has the role writer\n"
+            "writer: M1 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE\n",
             "3.0.0"},
@@ -189,7 +189,7 @@ INSTANTIATE_TEST_SUITE_P(
             "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: no other host could take over if M1 were lost\n"
-            "writer: M1 is the writer and has the role writer\n"
+            "writer: M1 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -201,7 +201,7 @@ INSTANTIATE_TEST_SUITE_P(
             "(migration-threshold=1, failure-timeout=5s). Next: fix the cause, then pcs resource "
             "cleanup mysql node=M2\n"
             "writer: no other host could take over if M1 were lost\n"
-            "writer: M1 is the writer and has the role writer\n"
+            "writer: M1 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
@@ -211,7 +211,7 @@ INSTANTIATE_TEST_SUITE_P(
             "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
             "cluster start M1\n"
             "writer: no other host could take over if M2 were lost\n"
-            "writer: M2 is the writer and has the role writer\n"
+            "writer: M2 is the writer\n"
             "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n",
             "3.0.0"}));

@@ -237,10 +237,20 @@ TEST(ACommandLine, TakesAHostThatIsNamedLikeACommandOrAnOption)
     }
 }
 
-TEST(TheHelp, IsMmmsAndThenWhatMmmHadNot)
+TEST(TheHelp, BeginsWithTheEverydayCommands)
+{
+    EXPECT_THAT(
+        help_text(),
+        ::testing::MatchesRegex(
+            "Everyday commands:\n    status .*    why .*    switchover .*    restart .*    history "
+            ".*Commands of MySQL-MMM:\n    help .*More commands:\n    plan .*"));
+}
+
+TEST(TheHelp, ForAnInvalidCommandIsMmmsAndThenWhatMmmHadNot)
 {
     EXPECT_EQ(
-        help_text(),
+        invalid_command_reply("foo"),
+        "Invalid command 'foo'\n\n"
         "Valid commands are:\n"
         "    help                              - show this message\n"
         "    ping                              - ping monitor\n"
@@ -355,7 +365,8 @@ TEST(ATypo, GetsMmmsWholeListWhereMmmsTranscriptsHaveItOrNoCommandIsNear)
 {
     for (const auto* line :
          {"", "foo", "SHOW", "show extra", "set_online", "foo --help", "help foo"}) {
-        EXPECT_THAT(invalid_command_reply(line), testing::EndsWith("'\n\n" + help_text()));
+        EXPECT_THAT(
+            invalid_command_reply(line), testing::HasSubstr("'\n\nValid commands are:\n    help "));
     }
 }
 

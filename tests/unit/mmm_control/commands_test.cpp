@@ -62,7 +62,7 @@ TEST(ACommand, HelpsWithoutACluster)
     AFakeCluster cluster;
     cluster.unseen = Error{Errc::unreachable, "Pacemaker does not answer on this node"};
 
-    EXPECT_THAT(run(cluster, "help").output, StartsWith("Valid commands are:\n"));
+    EXPECT_THAT(run(cluster, "help").output, StartsWith("Everyday commands:\n"));
     EXPECT_THAT(run(cluster, "bar").output, StartsWith("Invalid command 'bar'"));
     EXPECT_EQ(run(cluster, "help").exit_status, 0);
 }
@@ -133,7 +133,7 @@ TEST(ACommand, AnswersProgramsInJson)
     EXPECT_THAT(
         run("why --json").output,
         ::testing::HasSubstr(
-            R"({"subject": "writer", "cause": "M1 is the writer and has the role writer", )"
+            R"({"subject": "writer", "cause": "M1 is the writer", )"
             R"("next": null, "is_problem": false, "code": null)"));
 }
 

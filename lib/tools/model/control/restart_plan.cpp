@@ -180,6 +180,28 @@ Result<std::string> successor_for_restart(const RestartScene& scene, const Host&
     return best->name;
 }
 
+std::vector<std::string> acknowledging_hosts(const MoveSituation& seen)
+{
+    auto hosts = seen.others;
+    hosts.push_back(seen.candidate);
+    const auto writer = std::ranges::find(hosts, seen.writer, &HostFacts::name);
+    if (writer == hosts.end() || !writer->facts) {
+        return {};
+    }
+    std::vector<std::string> names;
+    for (const auto& host : hosts) {
+        if (host.name != seen.writer && host.facts && host.facts->link &&
+            host.facts->link->receiver == Receiver::running && host.replicates_from(*writer) &&
+            host.facts->semi_sync.replica_enabled) {
+            names.push_back(host.name);
+        }
+    }
+    // A replica's setting takes effect only when it connects, so the writer's count must agree.
+    return std::cmp_less(writer->facts->semi_sync.replicas, names.size())
+               ? std::vector<std::string>()
+               : names;
+}
+
 std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host)
 {
     if (auto obstacle = cluster_against_restart(scene)) {
@@ -197,7 +219,9 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
                 "' is not finished. Next: mmm_control restart ",
                 other.name);
         }
-        able += other.state == HostState::online && other.bystander.empty() ? 1 : 0;
+        const bool serves =
+            other.state == HostState::online || contains(scene.acknowledging, other.name);
+        able += serves && other.bystander.empty() ? 1 : 0;
     }
     if (auto obstacle = host_against_restart(scene, host)) {
         return obstacle;

@@ -46,6 +46,8 @@ struct RestartScene {
     const ClusterView& view;
     const MmmView& roles;
     std::int64_t now = 0; ///< seconds since the epoch
+    /// acknowledging_hosts(), if the servers were asked. ONLINE hosts count without that.
+    std::vector<std::string> acknowledging = {};
 
     [[nodiscard]] bool lacks_writer() const
     {
@@ -63,6 +65,9 @@ std::string next_to_restart(const RestartScene& scene, const std::vector<std::st
 
 /// The master that gets the role before the writer is restarted. Errors: refused, with the reason.
 Result<std::string> successor_for_restart(const RestartScene& scene, const Host& writer);
+
+/// The replicas that acknowledge the writer's commits. Their SQL threads may be stopped or behind.
+std::vector<std::string> acknowledging_hosts(const MoveSituation& seen);
 
 /// Why the server of the host must not be stopped now, with the next step.
 std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const Host& host);

@@ -13,6 +13,7 @@
 #include "lib/tools/model/control/running_transfers.h"
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/silent_writer.h"
 
 #include <algorithm>
 #include <iterator>
@@ -378,7 +379,12 @@ void check_replication(Review& at, const Host& host)
              way_to_replicate(at, host)});
     } else if (
         own != nullptr && !at.roles.writer().empty() && !(own->link && own->link->running())) {
-        at.add({host.name, stopped, way_to_replicate(at, host), because});
+        if (!has_error && own->link && own->link->receiver == Receiver::connecting &&
+            is_writer_silent(at)) {
+            at.inform({host.name, "is waiting for the next writer"});
+        } else {
+            at.add({host.name, stopped, way_to_replicate(at, host), because});
+        }
     }
 }
 

@@ -2,15 +2,16 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether clients can write, and whether they could after the loss of the writer.
 #include "lib/base/foreign_text.h"
+#include "lib/base/format.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/control/cut_over.h"
 #include "lib/tools/model/control/left_behind.h"
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/silent_writer.h"
 #include "lib/tools/model/findings/tried_addresses.h"
 
 #include <algorithm>
-#include <ranges>
 
 namespace mmm::model {
 
@@ -99,6 +100,16 @@ void check_standby(Review& at)
     }
 }
 
+std::string hosts_being_promoted(const Review& at)
+{
+    const auto& instances = at.view.status.instances;
+    const auto found = std::ranges::find_if(instances, [&](const ResourceInstance& each) {
+        return each.id == at.roles.database && each.role == InstanceRole::promoting;
+    });
+    const bool is_refused = at.cause({"promotion_refused"}) != nullptr;
+    return found == instances.end() || is_refused ? "" : join(found->nodes, ", ");
+}
+
 Remark why_no_writer(const Review& at)
 {
     if (at.lacks_ticket()) {
@@ -137,33 +148,6 @@ Remark why_no_writer(const Review& at)
         at.cause({"not_fenced"}) != nullptr ? step : step_for_unplaced(at.seen, at.roles.database)};
 }
 
-/// The replicas that answer, one at least, all try to connect again.
-bool has_lost_its_replicas(const Review& at)
-{
-    auto links = at.seen.servers | std::views::filter([](const HostFacts& each) {
-                     return each.facts && each.facts->link;
-                 });
-    return !links.empty() && std::ranges::all_of(links, [](const HostFacts& each) {
-        return each.facts->link->receiver == Receiver::connecting;
-    });
-}
-
-/// Pacemaker may record no failure while it fences its coordinator, and a long token keeps a lost
-/// host among the members.
-bool has_died_unrecorded(const Review& at, const Host& writer)
-{
-    const auto* server = at.seen.server(writer.name);
-    if (!writer.reachable || writer.kept_out || writer.commit_wait ||
-        (server != nullptr && (server->facts || server->denied)) ||
-        std::ranges::contains(writer.doubts, Trouble::unreachable, &Doubt::trouble)) {
-        return false;
-    }
-    const auto check = writer.reported.find("mysql");
-    const bool says_so = writer.state == HostState::hard_offline &&
-                         check != writer.reported.end() && !check->second.ok;
-    return says_so || (server != nullptr && has_lost_its_replicas(at));
-}
-
 void check_has_writer(Review& at)
 {
     if (at.may_miss_writer()) {
@@ -171,7 +155,11 @@ void check_has_writer(Review& at)
             {"writer",
              "unknown: none is in this part of the cluster, but the missing nodes may have one"});
     } else if (at.roles.writer().empty() && at.roles.standby_of().empty()) {
-        at.add(why_no_writer(at)).headline = "No host is the writer, so clients cannot write.";
+        const auto rising = hosts_being_promoted(at);
+        at.add(why_no_writer(at)).headline =
+            rising.empty()
+                ? "No host is the writer, so clients cannot write."
+                : formatted("{} is being promoted. Clients cannot write until then.", rising);
         at.made.failover = Outcome::stops;
     } else if (
         const auto* host = at.roles.find_host(at.roles.writer());
@@ -182,7 +170,7 @@ void check_has_writer(Review& at)
                    host->name,
                    " is down or cut off, and the cluster has not yet acted"),
                at.cause({"not_fenced"}) != nullptr ? step_for(at, {"not_fenced"}) : "crm_mon -1rf"})
-            .headline = at.writer_but("its server is down or cut off");
+            .headline = formatted("{} is not responding.", host->name);
     }
 }
 
@@ -214,7 +202,7 @@ void check_writer_present(Review& at, const Host& host)
         at.add({"writer",
                 cat(host.name, " is the writer, but is lost and its server may still be writable"),
                 step_for(at, {"not_fenced"})})
-            .headline = at.writer_but("has dropped out of the cluster");
+            .headline = formatted("{} has dropped out of the cluster.", host.name);
     }
 }
 
@@ -357,13 +345,25 @@ void check_writers_report(Review& at, const Host& host)
     at.inform({"writer",
                role == at.roles.roles.end()
                    ? cat(host.name, " is promoted; no writer role is tied to the promoted database")
-                   : cat(host.name, " is the writer and has the role ", role->name)})
+                   : formatted("{} is the writer", host.name)})
         .headline = cat(host.name, " is the writer.");
     if (!host.reason.empty() && host.state == HostState::online && !host.kept_out &&
         at.cause({"commits_wait"}) == nullptr) {
         at.add(
             {"writer", cat(host.name, ": ", host.reason), cat("mmm_control checks ", host.name)});
     }
+}
+
+std::string
+failover_headline(const std::string& to, const std::optional<TimeAway>& away, bool has_begun)
+{
+    if (has_begun) {
+        return away ? formatted("Automatic failover to {} takes {}.", to, away->in_brief())
+                    : formatted("Automatic failover to {} is under way.", to);
+    }
+    return away ? formatted(
+                      "A failover to {} would work now. It would take {}.", to, away->in_brief())
+                : formatted("A failover to {} would work now.", to);
 }
 
 /// The scheduler takes it for granted that a promotion succeeds, and does not know what the hosts
@@ -389,14 +389,12 @@ void check_failover(Review& at)
             cat("score ", *host->promotion_score, ", ", meaning_of_score(*host->promotion_score));
         auto& found = at.add(
             {"writer", cat(host->name, " would be promoted if ", writer, " were lost: ", score)});
-        found.headline = made.failover == Outcome::survives
-                             ? cat("A failover to ", host->name, " would work now.")
-                             : "";
-        if (forecast && forecast->away) {
-            made.failover_time = forecast->away->about;
-            found.headline += found.headline.empty()
-                                  ? ""
-                                  : cat(" It would take ", forecast->away->in_brief(), ".");
+        const auto away = forecast ? forecast->away : std::nullopt;
+        if (away) {
+            made.failover_time = away->about;
+        }
+        if (made.failover == Outcome::survives) {
+            found.headline = failover_headline(host->name, away, is_writer_silent(at));
         }
     }
 }
@@ -455,10 +453,10 @@ void add_objections(Review& at, Outcome outcome, const std::string& headline)
         const auto risks = outcome == Outcome::loses && forecast.at_risk
                                ? cat(": ", join(*forecast.at_risk, "; "))
                                : "";
+        const auto subject = contains(each.because, "vote_missing") ? "" : cat(each.subject, ": ");
         auto because = each.because;
         because.insert(because.end(), {"writer_unreachable", "writer_address"});
-        auto& found =
-            at.add({"failover", cat(each.subject, ": ", each.cause, risks), each.next, because});
+        auto& found = at.add({"failover", cat(subject, each.cause, risks), each.next, because});
         found.headline = headline;
         if (forecast.proof == ProofForecast::refused && each.subject == forecast.writer &&
             !found.is_consequence) {

@@ -3,6 +3,7 @@
 #include "lib/tools/model/forecast/loss_forecast.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/fence_devices.h"
 #include "lib/tools/model/control/prospects.h"
@@ -70,11 +71,15 @@ void foresee_quorum(LossCase& at)
         return;
     }
     const auto policy = value_of(at.now.cluster.configuration.properties, "no-quorum-policy");
-    auto cause = cat(
-        "would have no quorum: ", count->left, " of the ", count->needed, " votes that it needs");
+    auto cause = formatted(
+        "losing {} would lose quorum ({} of the {} votes needed would be left)",
+        join(at.forecast.lost, " and "),
+        count->left,
+        count->needed);
     if (!at.forecast.writer.empty() && (policy == "ignore" || policy == "freeze")) {
         at.warn(
-            "cluster", cat(cause, ", but would keep running because of no-quorum-policy=", policy));
+            "cluster",
+            formatted("{}, but no-quorum-policy={} keeps the cluster running", cause, policy));
         return;
     }
     // A writer that Pacemaker leaves alone may still be closed by its lease.
@@ -236,6 +241,9 @@ void foresee_clients(LossCase& at)
     for (const auto& doubt : next == nullptr ? std::vector<Doubt>() : next->doubts) {
         if (doubt.trouble == Trouble::unfit) {
             at.object(Outcome::stops, next->name, doubt.cause, doubt.next);
+        } else if (doubt.trouble == Trouble::applier_blocked) {
+            // The promotion must apply the backlog first, and cannot end every holder of a lock.
+            at.object(Outcome::unknown, next->name, doubt.cause, doubt.next);
         } else if (doubt.trouble == Trouble::remark && doubt.about.empty()) {
             at.warn(next->name, doubt.cause, doubt.next);
         }

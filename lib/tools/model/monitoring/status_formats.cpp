@@ -115,7 +115,10 @@ std::array<StatusCell, status_columns.size()> status_cells(const StatusRow& row)
 {
     return {
         StatusCell{row.host.name, row.level},
-        StatusCell{std::string(to_text(row.role))},
+        StatusCell{std::string(
+            row.role == StatusRole::candidate && !(row.host.running && row.host.reachable)
+                ? "down"
+                : to_text(row.role))},
         StatusCell{
             std::string(to_text(row.host.state)),
             row.host.state == HostState::online ? StatusLevel::ok : StatusLevel::warning},

@@ -6,6 +6,7 @@
 #include "lib/base/foreign_text.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/control/wrapped_text.h"
+#include "lib/tools/model/monitoring/recent_failover.h"
 
 #include <algorithm>
 #include <utility>
@@ -35,6 +36,9 @@ public:
         const auto& judged = view.seen.assessment;
         const auto warnings = judged.problems();
         add_paragraph(cat(heading(judged), ":"), judged.verdict, colour_of(judged.level), 2);
+        if (const auto last = recent_failover(view.seen.moves, view.seen.taken_at); !last.empty()) {
+            lines_.push_back(wrap_text(printable(last), style_.width, 2));
+        }
         if (!view.rows.empty()) {
             lines_.emplace_back();
             add_table(view.rows);

@@ -3,10 +3,12 @@
 #include "lib/tools/model/monitoring/status_view.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
+#include "lib/tools/model/monitoring/recent_failover.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,22 +16,6 @@
 namespace mmm::model {
 
 namespace {
-
-/// In the largest unit that still gives two or more.
-std::string status_age(std::int64_t seconds)
-{
-    constexpr std::int64_t per_minute = 60;
-    constexpr std::int64_t per_hour = 60 * per_minute;
-    constexpr std::int64_t per_day = 24 * per_hour;
-    if (seconds < 2 * per_minute) {
-        return cat(std::max<std::int64_t>(seconds, 0), " s ago");
-    }
-    if (seconds < 2 * per_hour) {
-        return cat(seconds / per_minute, " min ago");
-    }
-    return seconds < 2 * per_day ? cat(seconds / per_hour, " h ago")
-                                 : cat(seconds / per_day, " days ago");
-}
 
 /// "MariaDB 10.11.6" for "10.11.6-MariaDB-log".
 std::optional<std::string> status_version(const std::string& reported_version)
@@ -133,13 +119,13 @@ fencing_of_hosts(const ClusterFencing& fencing, const ClusterStatus& status, Loc
         const auto last = std::ranges::find_if(status.fencing, [&](const FencingEvent& each) {
             return each.node == host && each.success && each.completed && !each.is_by_hand;
         });
-        hosts_by_words[cat(" by ",
-                           way.second,
-                           contains(fencing.on_own_power, host) ? " (shares its power)" : "",
-                           last == status.fencing.end()
-                               ? ", untried"
-                               : cat(", last worked ", local_time(*last->completed)))]
-            .push_back(host);
+        const auto device =
+            cat(way.second, contains(fencing.on_own_power, host) ? " (shares its power)" : "");
+        hosts_by_words
+            [last == status.fencing.end()
+                 ? formatted(" would be fenced by {}", device)
+                 : formatted(" was fenced by {} at {}", device, local_time(*last->completed))]
+                .push_back(host);
     }
     return join(name_hosts_together(hosts_by_words), "; ");
 }
@@ -182,7 +168,7 @@ StatusFact backup_fact(const StatusView& view, LocalTime local_time)
         const auto until = view.seen.cluster_backups().restorable_until;
         return {
             label,
-            cat(status_age(*view.backup_age_seconds),
+            cat(age_in_words(*view.backup_age_seconds),
                 until > 0 ? cat("; a restore can reach ", local_time(until)) : "")};
     }
     if (view.seen.backups.backed_up_at) {

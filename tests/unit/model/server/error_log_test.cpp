@@ -143,5 +143,26 @@ TEST(TheErrorLog, WithoutANameIsCalledAfterTheHostOrThePidFile)
         ElementsAre("/data/db1.err", "/data/mysqld.err", "/run/mysqld/mysqld.err"));
 }
 
+TEST(TheLastErrors, AreThoseThatNoOrdinaryMessageFollows)
+{
+    const std::string earlier = "2027-01-10  4:11:11 0 [ERROR] Slave I/O: error connecting\n"
+                                "2027-01-10  4:11:12 0 [Note] Slave I/O thread: connected\n";
+    EXPECT_THAT(last_errors_in_log(earlier), IsEmpty());
+    EXPECT_THAT(
+        last_errors_in_log(
+            earlier + "2027-01-10  5:00:00 7 [ERROR] InnoDB: Unable to read a page\n"
+                      "270110  5:00:00 [ERROR] mysqld got signal 6 ;\n"
+                      "Query (0x7f): SELECT '[ERROR] a secret'\n"),
+        ElementsAre("InnoDB: Unable to read a page", "mysqld got signal 6"));
+}
+
+TEST(TheKernelsLog, NamesAnOomKillOfThatProcessOnly)
+{
+    const auto* log =
+        "<3>[81.2] Out of memory: Killed process 4711 (mariadbd) total-vm:9kB\nmore\n";
+    EXPECT_EQ(oom_kill_in(log, 4711), "Killed process 4711 (mariadbd) total-vm:9kB");
+    EXPECT_EQ(oom_kill_in(log, 471), std::nullopt);
+}
+
 } // namespace
 } // namespace mmm::model

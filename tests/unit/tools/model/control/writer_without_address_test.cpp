@@ -73,7 +73,7 @@ TEST_F(WithoutAddresses, TheWriterIsThePromotedHost)
 {
     EXPECT_THAT(roles_on(roles(), "M1"), ElementsAre("writer"));
     EXPECT_THAT(roles_on(roles(), "M2"), IsEmpty());
-    EXPECT_THAT(why(), Contains("writer: M1 is the writer and has the role writer"));
+    EXPECT_THAT(why(), Contains("writer: M1 is the writer"));
     EXPECT_THAT(why(), Not(Contains(HasSubstr("address"))));
     EXPECT_THAT(shown_warnings(cluster.view), IsEmpty());
 

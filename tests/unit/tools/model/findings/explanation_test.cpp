@@ -64,7 +64,7 @@ TEST(AnExplanation, OfAHealthyClusterTellsWriterNextAndReaders)
     EXPECT_THAT(
         explained(a_fenced_cluster().view),
         ElementsAre(
-            "writer: M1 is the writer and has the role writer",
+            "writer: M1 is the writer",
             "writer: M2 would be promoted if M1 were lost: score 500, it replicates and is not "
             "behind",
             "slave1: never becomes the writer: a slave, not named in the parameter masters",

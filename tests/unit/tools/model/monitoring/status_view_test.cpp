@@ -56,7 +56,7 @@ public:
             seen.writer_loss =
                 forecast_loss(seen, {"M1"}, at.scheduled({"M1"}, successor), time_as_number);
         }
-        return make_status_view(make_snapshot(seen, {}, time_as_number), time_as_number);
+        return make_status_view(make_snapshot(seen, history, time_as_number), time_as_number);
     }
 
     [[nodiscard]] std::string text() const { return status_text(view()); }
@@ -67,6 +67,7 @@ public:
     std::string successor = "M2";
     bool has_votes = true;
     std::optional<BacklogReport> backlog;
+    std::vector<HistoryEntry> history;
 };
 
 TEST(TheStatus, OfAHealthyClusterIsOkAndShowsWhoReplicatesFromWhom)
@@ -87,7 +88,7 @@ M2      candidate  ONLINE  M1      0 s  yes   MariaDB 10.11.6  no       reader(1
 slave1  replica    ONLINE  M1      3 s  yes   MariaDB 10.11.6  no       reader(192.168.0.73)
 
 Votes:         3 of 3 present, 2 needed for quorum
-Fencing:       M1, M2, slave1 by power, untried
+Fencing:       M1, M2, slave1 would be fenced by power
 Durability:    lossless
 Last backup:   3 h ago
 Data compared: never (mmm_control compare))");
@@ -154,7 +155,7 @@ TEST(TheStatus, IsCriticalBeforePacemakerHasRecordedThatTheWritersServerIsDown)
         "mysql=0,1763719200,ERROR";
     status.at.server("M1").facts.reset();
 
-    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is the writer, but its server is down"));
+    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is not responding"));
 }
 
 TEST(TheStatus, IsCriticalIfTheReplicasHaveLostASilentWriterToo)
@@ -165,7 +166,7 @@ TEST(TheStatus, IsCriticalIfTheReplicasHaveLostASilentWriterToo)
     EXPECT_THAT(status.text(), StartsWith("WARNING"));
 
     status.at.server("slave1").facts->link->receiver = Receiver::connecting;
-    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is the writer, but its server is down"));
+    EXPECT_THAT(status.text(), StartsWith("CRITICAL: M1 is not responding"));
 }
 
 TEST(TheStatus, IsCriticalWhenAReplicaIsWritableAndSaysThatFirst)
@@ -339,6 +340,53 @@ TEST(TheCheck, IsOneLineWithTheExitStatusOfAPlugin)
             testing::EndsWith("a/b c. Next: mmm_control checks M2 (and 1 more) | problems=2"), 1));
     status.at.stopped("M1");
     EXPECT_EQ(check().second, 2);
+}
+
+TEST(TheVerdict, PromisesNoFailoverToACandidateThatWaitsForALock)
+{
+    AStatus status;
+    status.at.cluster.node("M2").attributes["mmm-doubts-mysql"] =
+        encode_doubts({{Trouble::applier_blocked, "its replication waits for a lock", "end it"}});
+    EXPECT_EQ(status.view().seen.assessment.failover, Outcome::unknown);
+    EXPECT_THAT(status.text(), HasSubstr("M2: its replication waits for a lock\n    Next: end it"));
+}
+
+TEST(TheStatus, MentionsAFailoverForADay)
+{
+    AStatus status;
+    MoveEntry move;
+    move.number = 5;
+    move.time_ms = (checked_at - 40) * 1000;
+    move.kind = MoveKind::failover;
+    move.from = "M2";
+    move.to = "M1";
+    move.outage = Outage{3000, 400, 800};
+    status.history = {move};
+    EXPECT_THAT(
+        status_text(status.view(), {.width = 200}),
+        HasSubstr(
+            "\nFailover 40 s ago, M2 to M1: host lost, 4.2 s without writes, nothing lost. "
+            "See mmm_control history 5.\n"));
+    move.possible_loss = {"the end of M2's log"};
+    status.history = {move};
+    EXPECT_THAT(
+        status_text(status.view(), {.width = 200}), HasSubstr("transactions may be missing"));
+    move.time_ms -= std::int64_t{86400} * 1000;
+    status.history = {move};
+    EXPECT_THAT(status.text(), testing::Not(HasSubstr("Failover ")));
+}
+
+TEST(TheStatus, OfASilentWriterAnnouncesTheFailoverAndBlamesNoReplica)
+{
+    AStatus status;
+    status.at.server("M1").facts.reset();
+    for (const auto* name : {"M2", "slave1"}) {
+        status.at.server(name).facts->link->receiver = Receiver::connecting;
+    }
+    const auto judged = status.view().seen.assessment;
+    EXPECT_THAT(judged.verdict, StartsWith("M1 is not responding. Automatic failover to M2 takes"));
+    EXPECT_EQ(judged.level, StatusLevel::critical);
+    EXPECT_THAT(status.text(), testing::Not(HasSubstr("replication is not running")));
 }
 
 } // namespace

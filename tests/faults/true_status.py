@@ -1,0 +1,64 @@
+# SPDX-FileCopyrightText: mmm-ha contributors
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""What `status`, `why` and `history` tell an operator: no false promise, and no hidden failover."""
+from faults.beyond_gtids import on_all_hosts
+from faults.host import switch_on
+from faults.scenario import BOTH, scenario
+
+
+def text_of(scene, node, command):
+    return " ".join(scene.shell(node, f"mmm_control {command} || true").split())
+
+
+@scenario(moves=1, longest=13)
+def status_tells_of_the_failover(scene):
+    """The writer's host is lost. Afterwards both commands name the failover, and where to read more."""
+    scene.power(scene.writer_, "off")
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+    line = f"{scene.writer_} to {scene.other}: host lost"
+    scene.wait_for("the failover in status", lambda: line in text_of(scene, "slave1", "status"))
+    assert "nothing lost. See mmm_control history" in text_of(scene, "slave1", "why")
+    switch_on(scene, scene.writer_)
+
+
+@scenario(servers=BOTH, moves=1, longest=5)
+def the_history_quotes_a_crashed_server(scene):
+    """The writer's server aborts, as after a failed assertion."""
+    scene.signal(scene.writer_, 6, "mariadbd", "mysqld")
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+    scene.wait_back(scene.writer_)
+    last = "history $(mmm_control history --last 1 --json | grep -o '\"number\": *[0-9]*' | grep -o '[0-9]*')"
+    scene.wait_for("the server's last words", lambda: "got signal 6" in text_of(scene, "slave1", last))
+
+
+@scenario(longest=4, restarts=2, spoils=True)
+def no_failover_is_promised_behind_a_prepared_transaction(scene):
+    """The replicas wait for a row of a table without a key, which a prepared XA transaction has locked. Its XA COMMIT
+    comes later in the log, so they wait for ever."""
+    writer = scene.writer_
+    scene.sql(writer, "CREATE TABLE app.log (id INT, v INT); "
+                      "XA START 'x'; INSERT INTO app.log VALUES (1, 0); XA END 'x'; XA PREPARE 'x'")
+    scene.sql(writer, "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED; "
+                      "INSERT INTO app.log VALUES (2, 0); UPDATE app.log SET v = 1 WHERE id = 2")
+    scene.sql(writer, "XA COMMIT 'x'")
+    scene.finds("failover_unknown", scene.other, "XA RECOVER", within=25)
+    for node in (scene.other, "slave1"):
+        scene.run_on(writer, "mmm_clone", "--from", writer, node, within=300)
+        scene.wait(f"state={node}:ONLINE")
+    scene.sql(writer, "DROP TABLE app.log")
+
+
+@scenario(longest=4)
+def a_replica_is_restarted_while_the_other_only_acknowledges(scene):
+    """The other master's SQL thread has stopped with an error, but it still receives the binary log."""
+    scene.sql(scene.writer_, "CREATE TABLE app.twice (id INT PRIMARY KEY)")
+    on_all_hosts(scene, "SHOW TABLES FROM app LIKE 'twice'", "twice")
+    scene.sql(scene.other, "SET sql_log_bin = 0; INSERT INTO app.twice VALUES (1)")
+    scene.sql(scene.writer_, "INSERT INTO app.twice VALUES (1)")
+    scene.wait(f"state={scene.other}:REPLICATION_FAIL")
+    assert "OK: Restarted slave1" in scene.control("--strict", "restart", "slave1", node=scene.writer_)
+    scene.sql(scene.other, "SET sql_log_bin = 0; DELETE FROM app.twice; START SLAVE")
+    scene.wait(f"state={scene.other}:ONLINE")
+    scene.sql(scene.writer_, "DROP TABLE app.twice")
