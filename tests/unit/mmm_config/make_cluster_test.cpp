@@ -195,7 +195,9 @@ TEST(ThePlan, FailsWithoutTheReportOfEachHost)
     const auto outcome = show_plan(wanted_three(), {}, {cluster, host, preflight});
 
     EXPECT_EQ(outcome.exit_status, exit_failed);
-    EXPECT_THAT(outcome.messages, testing::Contains(testing::HasSubstr("Permission denied")));
+    EXPECT_THAT(
+        outcome.messages,
+        testing::Contains(testing::StartsWith("M2 was not seen: Permission denied; ")));
 }
 
 } // namespace

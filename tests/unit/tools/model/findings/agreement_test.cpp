@@ -185,7 +185,8 @@ std::vector<std::string> faults_of(const Assessment& judged)
                 "M1 is the writer. A failover to M2 would work now. It would take "),
         "OK means that all works");
     need(
-        judged.verdict.starts_with("M1 ") || judged.verdict.starts_with("No host") ||
+        judged.verdict.starts_with("M1 is") || judged.verdict.starts_with("M1 has dropped out") ||
+            judged.verdict.starts_with("No host") ||
             judged.verdict.starts_with("This host has no quorum"),
         "the verdict begins with the writer");
     return found;
