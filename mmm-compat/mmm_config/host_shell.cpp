@@ -7,6 +7,7 @@
 #include "lib/base/surroundings.h"
 #include "lib/base/text.h"
 #include "lib/tools/model/mmm_files/votes_and_fencing.h"
+#include "lib/tools/setup/file_commands.h"
 #include "lib/tools/setup/machine_look.h"
 
 #include <algorithm>
@@ -53,12 +54,9 @@ std::string with_description_from_input(std::string_view command)
 
 std::string command_to_write(std::string_view path, std::string_view mode)
 {
-    return formatted(
-        "(umask 022 && mkdir -p {0} && umask 077 && cat >{1} && chmod {2} {1} && mv -f {1} {3})",
-        for_shell(path.substr(0, path.rfind('/'))),
-        for_shell(cat(path, ".new")),
-        mode,
-        for_shell(path));
+    auto words = replacing_file(std::string(path), std::string(mode));
+    std::ranges::transform(words, words.begin(), for_shell);
+    return join(words, " ");
 }
 
 bool is_machine_down(const Error& error)
