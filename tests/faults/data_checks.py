@@ -3,6 +3,7 @@
 """The data checks on a site with MyISAM, Aria, MEMORY and keyless tables: they find differences, and do no harm."""
 import contextlib
 import json
+import pathlib
 import time
 
 from faults.beyond_gtids import on_all_hosts
@@ -30,11 +31,14 @@ def drop(scene, *names):
     scene.sql(scene.writer(), "DROP TABLE " + ", ".join(f"app.{name}" for name in names))
 
 
-def drop_and_wait(scene, *names):
+def wait_for_no_warning(scene):
     """A server that has started with MyISAM tables warns of them until its next look, a minute later."""
+    scene.wait_for("the end of the warnings", lambda: not any(scene.doubts(node) for node in scene.nodes), 90)
+
+
+def drop_and_wait(scene, *names):
     drop(scene, *names)
-    scene.wait_for("the end of the warnings", lambda: not any(
-        scene.attribute(node, "mmm-doubts-mysql") for node in scene.nodes), 90)
+    wait_for_no_warning(scene)
 
 
 @contextlib.contextmanager
@@ -67,7 +71,7 @@ def doubts_of(scene, node):
     return scene.attribute(node, "mmm-crashed-mysql") or ""
 
 
-@scenario(servers=BOTH, longest=4)
+@scenario(has_site=False, servers=BOTH, longest=4)
 def busy_tables_differ_only_where_a_row_was_changed(scene):
     """Tables of all kinds are written during two comparisons. Before the second, the slave's are changed."""
     keys = {"keyed": "(id INT PRIMARY KEY, n INT)", "keyless": "(id INT, n INT)"}
@@ -85,7 +89,7 @@ def busy_tables_differ_only_where_a_row_was_changed(scene):
     scene.wait("state=slave1:ONLINE")
 
 
-@scenario(servers=BOTH, longest=12)
+@scenario(has_site=False, servers=BOTH, longest=12)
 def large_tables_without_a_key_are_compared_under_writes(scene):
     """No equal host is called different. A crashed slave's MyISAM table is compared with the other replica's, because
     reading it on the writer would block the inserts."""
@@ -103,7 +107,7 @@ def large_tables_without_a_key_are_compared_under_writes(scene):
     drop_and_wait(scene, "events", "visits")
 
 
-@scenario(servers=BOTH, longest=4)
+@scenario(has_site=False, servers=BOTH, longest=4)
 def a_crash_puts_only_open_tables_in_doubt(scene):
     """Of two tables of each engine, one has been closed since its last write."""
     for engine in engines(scene):
@@ -118,6 +122,30 @@ def a_crash_puts_only_open_tables_in_doubt(scene):
     scene.wait("state=slave1:ONLINE")
     scene.note(f"ONLINE {time.monotonic() - began:.0f} s after its start")
     drop_and_wait(scene, *(f"{state}_{engine}" for state in ("closed", "open") for engine in engines(scene)))
+
+
+@scenario(has_site=False, servers=BOTH, moves=1, longest=10, spoils=True)
+def idle_tables_do_not_delay_a_crashed_host(scene, count=2000):
+    """The writer is killed beside thousands of MyISAM tables that nobody has written to since they were closed."""
+    script = "".join(f"CREATE DATABASE IF NOT EXISTS idle{number // 10}; CREATE TABLE idle{number // 10}.t{number} "
+                     "(id INT PRIMARY KEY) ENGINE=MyISAM SELECT 1 AS id;\n" for number in range(count))
+    pathlib.Path(scene.root(scene.writer_, "/run/idle.sql")).write_text(script, encoding="utf-8")
+    scene.shell(scene.writer_, "mysql </run/idle.sql", within=count)
+    last = f"idle{(count - 1) // 10}.t{count - 1}"
+    on_all_hosts(scene, f"SELECT COUNT(*) FROM {last}", "1", within=count)
+    for node in scene.nodes:
+        scene.sql(node, "FLUSH LOCAL TABLES")
+    began = time.monotonic()
+    scene.kill(scene.writer_)
+    scene.wait(f"writer={scene.other}")
+    scene.wait_back(scene.writer_)
+    back = time.monotonic() - began
+    scene.note(f"with {count} tables the host was ONLINE {back:.0f} s after the kill")
+    assert back < patient(30), back
+    assert "comparing the tables" not in scene.lab("logs", scene.writer_).rpartition("has ended")[2]
+    scene.shell(scene.other, "mysql -Ne \"SHOW DATABASES LIKE 'idle%'\" | sed 's/.*/DROP DATABASE &;/' | mysql",
+                within=count)
+    wait_for_no_warning(scene)
 
 
 def power_cut_after_writes(scene, losing=()):
@@ -135,7 +163,7 @@ def power_cut_after_writes(scene, losing=()):
         scene.wait_back(node, is_apart=lambda node=node: node in losing)
 
 
-@scenario(servers=BOTH, moves=Either(0, 1, FIRST_READY), longest=90)
+@scenario(has_site=False, servers=BOTH, moves=Either(0, 1, FIRST_READY), longest=90)
 def hosts_compare_their_tables_after_a_power_cut(scene):
     """All hosts are in doubt, and there is no writer to compare with."""
     power_cut_after_writes(scene)
@@ -143,7 +171,7 @@ def hosts_compare_their_tables_after_a_power_cut(scene):
     drop_and_wait(scene, "countries")
 
 
-@scenario(moves=1, longest=90, spoils=True, quarantines=True)
+@scenario(has_site=False, moves=1, longest=90, spoils=True, quarantines=True)
 def the_last_writer_has_lost_rows_in_a_power_cut(scene):
     """The other two hosts agree, and have more rows, so the other master takes over."""
     power_cut_after_writes(scene, losing=(scene.writer_,))
@@ -154,7 +182,7 @@ def the_last_writer_has_lost_rows_in_a_power_cut(scene):
     drop_and_wait(scene, "countries")
 
 
-@scenario(servers=BOTH, moves=2, longest=12)
+@scenario(has_site=False, servers=BOTH, moves=2, longest=12)
 def memory_tables_are_refilled_after_crashes_and_a_clone(scene):
     """Each writer in turn is killed, and the slave is cloned, while clients change the rows of a MEMORY table."""
     fill(scene, "sessions", "(id INT PRIMARY KEY, n INT) ENGINE=MEMORY", 5)
@@ -176,14 +204,19 @@ def memory_tables_are_refilled_after_crashes_and_a_clone(scene):
     drop_and_wait(scene, "sessions")
 
 
-@scenario(servers=BOTH, longest=40, stops_writes="the other master is in standby")
+@scenario(has_site=False, servers=BOTH, longest=40, stops_writes="the other master is in standby")
 def a_restarted_writer_empties_the_replicas_memory_tables(scene):
-    """No other master can take over, so the writer returns with an empty table. Its rows can be inserted again."""
+    """No other master can take over, so the writer returns with an empty table. Its rows can be inserted again,
+    although a reader's open transaction has the table in use."""
     fill(scene, "sessions", "(id INT PRIMARY KEY, n INT) ENGINE=MEMORY", 3)
     scene.run_on(scene.writer_, "pcs", "node", "standby", scene.other, "--wait")
+    reader = ("touch /run/busy; while [ -e /run/busy ]; do sleep 0.05; "
+              "mysql -uroot -e 'BEGIN; SELECT * FROM app.sessions; DO SLEEP(20)'; done")
     scene.kill(scene.writer_)
-    scene.writes_go_on(120)
-    scene.sql(scene.writer_, "INSERT INTO app.sessions VALUES (1, 5)")
+    with scene.beside(PROGRAM, "exec", scene.writer_, "--", "sh", "-c", reader):
+        scene.writes_go_on(120)
+        scene.sql(scene.writer_, "INSERT INTO app.sessions VALUES (1, 5)")
+        scene.run_on(scene.writer_, "sh", "-c", "rm /run/busy; pkill -f '^mysql .*SLEEP' || true")
     scene.run_on(scene.writer_, "pcs", "node", "unstandby", scene.other, "--wait")
     scene.wait_back(scene.other)
     on_all_hosts(scene, "SELECT * FROM app.sessions", "1\t5")

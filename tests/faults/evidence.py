@@ -9,6 +9,8 @@ import xml.etree.ElementTree as ElementTree
 
 from support.lab_cluster import PROGRAM, LabError
 
+from faults import ordinary_site
+
 VERDICT = re.compile(r"acknowledged (\d+), lost (\d+), duplicated (\d+), longest interruption (\d+) ms")
 UNEXPECTED = re.compile(r"^(\S+): rows \d+, lost \d+, duplicated \d+, unexpected ([1-9]\d*)", re.MULTILINE)
 TIMED_OUT = re.compile(r"Result of \w+ operation for \S+ on \S+: Timed Out")
@@ -66,7 +68,8 @@ def transient_attributes(cluster, member):
     root = ElementTree.fromstring(cluster.run_on(member, "crm_mon", "-1", "--output-as=xml", "--include=attributes"))
     return {node.get("name"): sorted(a.get("name") for a in node.iter("attribute") if a.get("value") and
                                      not a.get("value").startswith("online-") and  # an order that was carried out
-                                     not any(word in a.get("name") for word in CHANGING))
+                                     not any(word in a.get("name") for word in CHANGING) and
+                                     ("mmm-doubts" not in a.get("name") or ordinary_site.other_doubts(a.get("value"))))
             for node in root.iter("node") if node.find("attribute") is not None}
 
 

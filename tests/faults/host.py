@@ -209,7 +209,8 @@ def writer_and_replica_lose_what_was_not_synced(scene):
     scene.writes_go_on(120)
 
 
-@scenario(moves=1, servers=BOTH, longest=77)
+# Tables without transactions would lose other rows on each host, and then only an operator can choose.
+@scenario(moves=1, servers=BOTH, longest=77, has_site=False)
 def all_hosts_lose_what_was_not_synced(scene):
     """All hosts lose their power at once, and with it what their kernels had not yet written to their disks."""
     hosts = ["slave1", scene.other, scene.writer_]

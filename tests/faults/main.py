@@ -55,7 +55,7 @@ def run(jobs, options):
         return []
     in_one_lab = min(turns.IN_ONE_LAB, math.ceil(len(runs) / options.labs))
     with tempfile.TemporaryDirectory(prefix="mmm-faults-") as folder:
-        Plan(runs, options.rate, in_one_lab, options.ledger, options.cancel_after, options.site).save(f"{folder}/plan")
+        Plan(runs, options.rate, in_one_lab, options.ledger, options.cancel_after).save(f"{folder}/plan")
         journal = Journal(f"{folder}/results")
         step = PyTest(name="faults", tests=("faults/*",), options=(f"--fault-plan={folder}/plan",))
         step.run(Scope(lanes=options.labs, deadline=time.time() + (options.seconds or math.inf)), journal)
@@ -84,7 +84,6 @@ def parse(argv):
                         help=f"writes a second ({RATE}); with fewer a small machine has room for more labs")
     parser.add_argument("--cancel-after", type=int, default=0, metavar="MS",
                         help="the client behaves like an application with this query time-out (tests/lab/README.md)")
-    parser.add_argument("--site", action="store_true", help="every cluster holds an ordinary site's schema, too")
     parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
     parser.add_argument("--record", action="store_true", help="enter the runs in tests/faults/ledger.tsv, and write "
                         "the tables in docs/reliability.md and README.md")

@@ -17,12 +17,11 @@ def hosts_of(steps: Iterable[Step], traits: Trait) -> set[str]:
 class Situation:
     """Follows a cluster of two masters and a slave, with lossless commits and lease fencing."""
 
-    def __init__(self, writer: str, other_master: str, has_unsafe_tables: bool = False) -> None:
+    def __init__(self, writer: str, other_master: str) -> None:
         self.in_place: list[Step] = []
         self.restarts = 0
-        self.may_quarantine = has_unsafe_tables
+        self.may_quarantine = False
         self._masters = {writer, other_master}
-        self._has_unsafe_tables = has_unsafe_tables
         self._drops = 0
         self._last_writers = {writer}       # one of these has the latest term
         self._writer_may_change = False
@@ -76,8 +75,6 @@ class Situation:
             return "commits wait for a replica"
         if any(host in self._last_writers and self._in_doubt - {host} for host in suspects):
             return "only the missing writer may have all confirmed commits"
-        if self._has_unsafe_tables and self._masters <= self._in_doubt | suspects:
-            return "a crash may have cost each remaining master rows of MyISAM"
         return ""
 
     def _follow_writer(self) -> None:

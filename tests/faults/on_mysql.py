@@ -38,7 +38,6 @@ ON_MYSQL = (
     "freeze-the-writers-server",
     "kill-the-writers-server",
     "maintenance-on-the-other-master-then-the-writer-dies",
-    "on-an-ordinary-site-kill-the-writers-server",
     "open-transactions-at-a-move",
     "pcs-fences-members-by-their-leases",
     "power-off-all",

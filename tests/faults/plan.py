@@ -26,7 +26,6 @@ class Plan:
     in_one_lab: int = IN_ONE_LAB  # runs at most, so that the lanes get equal shares
     ledger: str = ""  # the file in which the runs are entered, if any
     cancel_ms: int = 0  # Scenario.cancel_ms for all runs
-    has_site: bool = False  # Scenario.has_site for all runs
 
     def save(self, path):
         with open(path, "w", encoding="utf-8") as file:

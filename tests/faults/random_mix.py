@@ -6,7 +6,7 @@ import math
 import time
 from collections.abc import Callable
 
-from faults import mix_plan, ordinary_site
+from faults import mix_plan
 from faults.lasting_faults import RESUME_SECONDS
 from faults.mix_hands import FAILURES, Hands, NotNow, Remedy
 from faults.mix_rule import Situation, hosts_of
@@ -37,8 +37,7 @@ class Begun:
 class Mix:
     def __init__(self, scene: Scene) -> None:
         self._scene = scene
-        has_site = bool(scene.sql(scene.writer_, f"SHOW DATABASES LIKE '{ordinary_site.SCHEMA}'"))
-        self.situation = Situation(scene.writer_, scene.other, has_site)
+        self.situation = Situation(scene.writer_, scene.other)
         self.hands = Hands(scene, self.situation)
         self._promise = next(judge for judge in scene.judges if isinstance(judge, PromisedFailover))
         self._begun: list[Begun] = []

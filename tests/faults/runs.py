@@ -72,11 +72,10 @@ class Run:
 class Lane:
     """Runs scenarios in the lab that LAB names, one after the other."""
 
-    def __init__(self, rate, cancel_ms=0, has_site=False):
+    def __init__(self, rate, cancel_ms=0):
         self.name = os.environ["LAB"]
         self._rate = rate
         self._cancel_ms = cancel_ms
-        self._has_site = has_site
 
     def run(self, scenario, server, seed):
         run = Run(scenario.name, server, seed, time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
@@ -102,12 +101,14 @@ class Lane:
     def _play(self, scenario, scene, run):
         scene.wait_until_whole()
         scene.forget_flaps()
+        if scenario.has_site:
+            ordinary_site.create_once(scene)
         truth, promise = Truth(scene), PromisedFailover(scene)
         lasting = LastingFaults(scene, scenario.votes, expects_writes=not scenario.stops_writes)
         scene.judges = [lasting, promise]
         before = evidence.state_of(scene)
         try:
-            with ordinary_site.in_use(scene) if scenario.has_site or self._has_site else contextlib.nullcontext():
+            with ordinary_site.in_use(scene) if scenario.has_site else contextlib.nullcontext():
                 scene.begin(self._rate, self._cancel_ms or scenario.cancel_ms, scenario.at_full_load)
                 truth.start()
                 with run.phase("fault"):

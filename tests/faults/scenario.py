@@ -5,6 +5,8 @@ import dataclasses
 
 from support.lab_cluster import NODES
 
+from faults import ordinary_site
+
 MARIADB = "mariadb-10.11"
 MYSQL = "mysql-8.0"
 BOTH = (MARIADB, MYSQL)
@@ -52,7 +54,7 @@ class Scenario:
     flaps: bool = False         # a host fails so often that an operator has to set it online
     stops_writes: str = ""      # why writes rightly wait for the repair, although only a minority has a fault
     known_fault: str = ""       # of the product, by which this scenario fails
-    has_site: bool = False      # the cluster holds the schema of ordinary_site.py, too
+    has_site: bool = True       # the cluster holds the schema of ordinary_site.py, too
     two_by_hand: bool = False   # a second server is opened by hand: only whom clients reach counts
     timeouts: bool = False      # an action may meet its time-out: something is frozen
     spoils: bool = False        # the cluster is of no use afterwards: what other scenarios need is gone
@@ -65,7 +67,7 @@ class Scenario:
     @property
     def lab_arguments(self):
         defaults = (word for pair in AS_IN_README.items() if pair[0] not in self.lab for word in pair)
-        return ("--monitoring", *defaults, *self.lab)
+        return ("--monitoring", *defaults, *(ordinary_site.LAB_ARGUMENTS if self.has_site else ()), *self.lab)
 
     @property
     def has_power_switch(self):

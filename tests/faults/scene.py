@@ -14,7 +14,7 @@ from support.lab_cluster import (ADDRESSES, NODES, PROGRAM, RATE, LabCluster, La
                                  reason_code_of, verdict_of)
 from support.lab_queries import LabQueries
 
-from faults import evidence
+from faults import evidence, ordinary_site
 from faults.new_words import as_taken_by
 from faults.stop_commands import stopped_by
 from faults.watched import Watch
@@ -252,15 +252,19 @@ class Scene(LabCluster):
         self.wait_for(f"why not to say {word}", lambda: word not in self.told_by_a_member("mmm_control", "why"), within)
 
     def status(self, node=None):
-        """`mmm_control status --json`, whatever its exit code is."""
+        """`mmm_control status --json`, whatever its exit code is, and without the warning of the site's tables."""
         printed = self.shell(node or self.member(), r"mmm_control status --json; printf '\n%s' $?", within=STATUS_SECONDS)
         text, _, exit_code = printed.rpartition("\n")
         if exit_code in CRASHES:
             raise StatusCrashed(f"mmm_control status has crashed with {CRASHES[exit_code]}")
         try:
-            return json.loads(text)
+            status = json.loads(text)
         except ValueError:
             raise LabError(f"mmm_control status has ended with {exit_code}, and printed no JSON: {text!r}") from None
+        return {**status, "warnings": [each for each in status["warnings"] if not ordinary_site.is_its_warning(each)]}
+
+    def doubts(self, node):
+        return ordinary_site.other_doubts(self.attribute(node, "mmm-doubts-mysql"))
 
     def findings(self, code, *words):
         return [each for each in self.status()["warnings"] if each["code"] == code and all(word in str(each) for word in words)]
@@ -404,6 +408,8 @@ class Scene(LabCluster):
             node, writer = self.kept_apart.pop(), self.writer()
             if (node, "quarantine") in self.found_apart:
                 self.broken += evidence.check_quarantine(self, node, writer)
+                if ordinary_site.explains_quarantine(self, node):
+                    self.found_apart.remove((node, "quarantine"))
             self.run_on(writer, "mmm_clone", node, within=300)
 
     def environment(self):

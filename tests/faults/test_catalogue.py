@@ -37,7 +37,7 @@ def work_text(work):
 def test_scenario(plan, scenario, server, seed):
     if reason := servers.why_unavailable(server):
         pytest.skip(reason)
-    run = Lane(plan.rate, plan.cancel_ms, plan.has_site).run(scenario, server, seed)
+    run = Lane(plan.rate, plan.cancel_ms).run(scenario, server, seed)
     print(f"{run.name} {server} seed {seed}: {run.told}", *run.notes, *map(work_text, run.works), sep="\n      ")
     if plan.ledger:
         ledger.add(plan.ledger, ledger.entry_of(run, ledger_name(server)))

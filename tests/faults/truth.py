@@ -6,6 +6,7 @@ import threading
 import time
 import traceback
 
+from faults import ordinary_site
 from faults.hook import Hook
 from faults.status_answers import NO_ANSWER, StatusAnswers
 from support.waiting import patient
@@ -61,7 +62,7 @@ class Truth(threading.Thread):
 
     def _is_told(self):
         """Without a running cluster there is nobody to tell."""
-        if self._hook.has_bad_news(self._usual):
+        if self._hook.has_bad_news({*self._usual, ordinary_site.WARNING_CODE}):
             return True
         status = self._answers.first()
         return status is None or not status["reachable"]

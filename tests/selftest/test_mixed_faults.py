@@ -22,9 +22,9 @@ def steps_of(seed):
     return [step for steps in plan_of(seed) for step in steps]
 
 
-def after(*events, has_unsafe_tables=False):
+def after(*events):
     """Events are "+KIND@HOST" (begins), "-KIND@HOST" (ends), "KIND@HOST" (both) and "=WRITER" (steady writes)."""
-    situation, steps = Situation("M1", "M2", has_unsafe_tables), {}
+    situation, steps = Situation("M1", "M2"), {}
     for event in events:
         if event[0] == "=":
             situation.steady(event[1:], set(HOSTS))
@@ -94,11 +94,6 @@ def test_writes_are_due(events):
 ], ids=str)
 def test_writes_may_wait(events, excuse):
     assert excuse in after(*events).excuse()
-
-
-def test_myisam_needs_a_master_that_has_not_crashed():
-    assert after("server killed@M1", has_unsafe_tables=True).excuse() == ""
-    assert "MyISAM" in after("power cut of all", has_unsafe_tables=True).excuse()
 
 
 def test_only_faults_that_overlap_excuse_restarts_and_a_quarantine():

@@ -105,7 +105,7 @@ def the_way_out_that_a_refusal_names(scene):
     for node in (scene.writer_, scene.other):
         scene.run_on(node, "touch", SECRETS)
     scene.wait_for("the end of the warnings about the login", lambda: not any(
-        scene.attribute(node, "mmm-doubts-mysql") for node in (scene.writer_, scene.other)), 60)
+        scene.doubts(node) for node in (scene.writer_, scene.other)), 60)
 
 
 def account_sql(scene, node, statement):
