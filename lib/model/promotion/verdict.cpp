@@ -3,6 +3,8 @@
 #include "lib/model/promotion/verdict.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
+#include "lib/base/text.h"
 
 namespace mmm::model {
 
@@ -23,14 +25,20 @@ void Verdict::add(const Gap& gap)
         plan.is_loss_known = plan.is_loss_known || gap.is_known;
         return;
     }
-    refuse(
-        cat(gap.what,
-            "; ",
-            gap.remedy,
-            ", or promote anyway and accept the loss: ",
+    const auto with_override = [&](const std::string& gaps) {
+        return formatted(
+            "{}, or promote anyway and accept the loss: {}",
+            gaps,
             view_.is_cut_over() ? "mmm_site promote --accept-loss"
-                                : cat("mmm_control promote --accept-loss ", view_.self.name)),
-        gap.may_pass);
+                                : cat("mmm_control promote --accept-loss ", view_.self.name));
+    };
+    const auto named = formatted("{}; {}", gap.what, gap.remedy);
+    const bool is_refused_for_gaps = !refusal || !named_gaps_.empty();
+    refuse(with_override(named), gap.may_pass);
+    if (refusal && is_refused_for_gaps) {
+        named_gaps_.push_back(named);
+        refusal->reason = with_override(join(named_gaps_, ". Also, "));
+    }
 }
 
 void Verdict::check_semi_sync()

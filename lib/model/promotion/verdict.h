@@ -24,7 +24,7 @@ public:
     void refuse(const std::string& reason, bool may_pass = false);
 
     /// The only place where durability decides: a gap causes a refusal or is reported as a possible
-    /// loss.
+    /// loss. A refusal names every gap, because an operator who overrides it accepts all of them.
     void add(const Gap& gap);
 
     /// Refuses durability=lossless on a server that cannot make commits wait.
@@ -39,6 +39,7 @@ public:
 
 private:
     const PromotionView& view_;
+    std::vector<std::string> named_gaps_; ///< by the refusal, each with its remedy
 };
 
 } // namespace mmm::model

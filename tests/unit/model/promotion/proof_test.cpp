@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Whether m2 may become the writer, by what clients were told and who can have it. m1 is the last
 // writer.
+#include "lib/base/cat.h"
 #include "lib/model/promotion/decide.h"
 #include "tests/unit/model/host/host_builder.h"
 
@@ -103,6 +104,22 @@ TEST(ACandidate, IsRefusedForALocalWriteThatTheWriterHasOvertaken)
     EXPECT_NE(
         to_text(decide_promotion(inputs, {}, false, 0).decision).find("somebody has written on m2"),
         std::string::npos);
+}
+
+TEST(ARefusalThatCanBeOverridden, NamesAllThatWouldBeGivenUp)
+{
+    PromotionInputs inputs{
+        .self = m2(),
+        .peers = {Host("m1").silent("connection refused"), Host("s1").silent("timed out")},
+        .rules = lossless()};
+    inputs.rules.has_inherited_data = true;
+    EXPECT_EQ(
+        std::get<Refusal>(decide_promotion(inputs, {}, false, 0).decision).reason,
+        cat("m2 ",
+            inherited_data_words,
+            "; while m1 is the writer, run mmm_control compare or mmm_clone m2. Also, s1 does not "
+            "answer and may hold acknowledged transactions that no other host has; bring that host "
+            "back, or promote anyway and accept the loss: mmm_control promote --accept-loss m2"));
 }
 
 HostFacts silent(const std::string& name)
