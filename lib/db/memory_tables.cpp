@@ -87,8 +87,10 @@ Result<> truncate_memory_tables(
     const auto tables = read_memory_tables(connection);
     RETURN_IF_ERROR(tables);
     if (!tables->empty()) {
+        RETURN_IF_ERROR(connection.execute("SET SESSION lock_wait_timeout = 1"));
         RETURN_IF_ERROR(
             connection.execute(cat("LOCK TABLES ", join(*tables, " WRITE, "), " WRITE")));
+        RETURN_IF_ERROR(connection.execute("SET SESSION lock_wait_timeout = DEFAULT"));
     }
     RETURN_IF_ERROR(when_locked());
     for (const auto& table : *tables) {

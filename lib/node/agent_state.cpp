@@ -298,24 +298,9 @@ Result<FileLock> lock_telling(const std::string& resource, Deadline deadline)
     return FileLock::take(model::lock_or_socket(resource, ".telling-lock"), deadline);
 }
 
-Result<FileLock> lock_record(const std::string& resource, Deadline deadline)
-{
-    return FileLock::take(model::lock_or_socket(resource, ".record-lock"), deadline);
-}
-
 Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline)
 {
     return FileLock::take(model::lock_or_socket(resource, ".neighbour-lock"), deadline);
-}
-
-Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline)
-{
-    return FileLock::take(model::lock_or_socket(resource, ".upkeep-lock"), deadline);
-}
-
-Result<FileLock> lock_site(const std::string& resource, Deadline deadline)
-{
-    return FileLock::take(model::lock_or_socket(resource, ".site-lock"), deadline);
 }
 
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline)

@@ -315,20 +315,11 @@ Result<FileLock> lock_term(const std::string& resource, Deadline deadline);
 /// Held while reporting a move to the other hosts.
 Result<FileLock> lock_telling(const std::string& resource, Deadline deadline);
 
-/// Held by the process that finishes reporting a move.
-Result<FileLock> lock_record(const std::string& resource, Deadline deadline);
-
-/// Held by the process that checks the other site.
-Result<FileLock> lock_site(const std::string& resource, Deadline deadline);
-
 /// Held while reporting which masters this host does not reach.
 Result<FileLock> lock_neighbours(const std::string& resource, Deadline deadline);
 
 /// Held while writing this host's report to the cluster.
 Result<FileLock> lock_publication(const std::string& resource, Deadline deadline);
-
-/// Held while comparing the notes with the cluster's configuration.
-Result<FileLock> lock_upkeep(const std::string& resource, Deadline deadline);
 
 /// Held while changing the durable notes (note_store.h).
 Result<FileLock> lock_notes(const std::string& resource, Deadline deadline);

@@ -9,10 +9,10 @@
 #include "lib/base/wait.h"
 #include "ocf-agent/mond/lease_rounds.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <sys/prctl.h>
 #include <unistd.h>
@@ -132,7 +132,8 @@ void keep_lease_of_start(const ocf::Call& call)
         },
         [&] {
             return !ends_by(agent, Deadline::after({})) ||
-                   mysql::is_still_starting(settings.resource) || mysql::find_server(settings);
+                   mysql::is_job_running(settings.resource, mysql::jobs::start) ||
+                   mysql::find_server(settings);
         });
     mysql::give_up_lease(settings.resource, settings.port);
 }

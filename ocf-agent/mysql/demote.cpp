@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -14,6 +13,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/actions.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -29,8 +29,6 @@ namespace {
 using ocf::Outcome;
 using std::chrono::milliseconds;
 
-constexpr milliseconds tell_budget{10000};
-
 std::string candidate(const ocf::Call& call)
 {
     const auto& promote = call.environment.lists.promote;
@@ -44,19 +42,18 @@ void tell_closing(const ocf::Call& call, const model::Transactions& had)
     const Closing closing{had, wall_clock_ms()};
     const auto resource = call.environment.resource;
     const auto tell = [=](Deadline deadline) {
-        log::failure(ClusterMemory(resource).write_closing(closing, deadline));
+        return ClusterMemory(resource).write_closing(closing, deadline);
     };
-    if (contains(call.environment.lists.stop, call.environment.node)) {
-        tell(call.deadline.within(tell_budget));
-        // By this note the host recognises a copy of its data, on a new disk for example.
-        log::failure(run_in_background("mmm-notes", {}, [=] {
-            log::failure(
-                change_notes(resource, [&](model::HostNotes& notes) { notes.closed(had); }));
-        }));
+    if (!contains(call.environment.lists.stop, call.environment.node)) {
+        log::failure(start_job(resource, jobs::closing, tell, IfRunning::overlap));
         return;
     }
-    log::failure(
-        run_in_background("mmm-recorder", {}, [=] { tell(Deadline::after(tell_budget)); }));
+    log::failure(tell(call.deadline.within(jobs::closing.budget)));
+    // By this note the host recognises a copy of its data, on a new disk for example.
+    const auto note = [=](Deadline) {
+        return change_notes(resource, [&](model::HostNotes& notes) { notes.closed(had); });
+    };
+    log::failure(start_job(resource, jobs::notes, note, IfRunning::overlap));
 }
 
 Result<> close_server(const ocf::Call& call, const Settings& settings, db::Server& server)
@@ -119,7 +116,7 @@ void record_shutdown(const ocf::Call& call, const Settings& settings, bool has_s
             term.unreplicated = last;
             term.durability = tells ? term.durability : model::Durability::available;
         },
-        call.deadline.within(tell_budget)));
+        call.deadline.within(jobs::closing.budget)));
 }
 
 /// Says nothing of a healthy writer that hands its role over.

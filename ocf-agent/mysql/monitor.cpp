@@ -12,13 +12,13 @@
 #include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/progress.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/monitor_look.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <optional>
 #include <utility>
@@ -101,13 +101,13 @@ ocf::Outcome monitor(const ocf::Call& call)
         note_action(call.environment.resource);
     }
     // First, since a recovery may need two launches, with no server between them.
-    if (is_still_starting(call.environment.resource)) {
+    if (is_job_running(call.environment.resource, jobs::start)) {
         const auto work = told_work(call.environment.resource);
         const bool is_long = work && wall_clock() - work->since >= usual_start_seconds;
         return is_long && !probe ? Outcome{ExitCode::degraded, "the server is still starting"}
                                  : Outcome::success();
     }
-    if (is_still_stopping(call.environment.resource)) {
+    if (is_job_running(call.environment.resource, jobs::shutdown)) {
         return Outcome::of(ExitCode::not_running);
     }
     const auto pid = find_server(settings);

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -17,6 +16,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/host/shown_certificate.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lost_hosts.h"
 #include "ocf-agent/mysql/memory/recorder.h"
@@ -167,18 +167,16 @@ bool is_any_starting(const std::string& resource, const std::vector<std::string>
 /// At the end of its start a host that came back knows what it had that nobody else has.
 void hear_of_losses(const ocf::Call& call)
 {
-    constexpr std::chrono::hours longest_recovery{24};
     constexpr std::chrono::seconds between_looks{2};
     const auto& resource = call.environment.resource;
-    auto begun = run_in_background("mmm-recorder", {}, [=] {
-        wait_for(Deadline::after(longest_recovery), between_looks, [&] {
+    const auto collect = [=](Deadline deadline) {
+        wait_for(deadline, between_looks, [&] {
             return !is_any_starting(resource, call.environment.lists.start);
         });
         collect_losses(resource);
-    });
-    if (!begun) {
-        log::warning(begun.error().message);
-    }
+        return Result<>();
+    };
+    log::failure(start_job(resource, jobs::losses, collect, IfRunning::overlap));
 }
 
 /// A host that has booted waits for its replication until the connection of its former life has

@@ -6,7 +6,6 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/base/process_lock.h"
 #include "lib/base/state_file.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
@@ -16,13 +15,13 @@
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
 #include "ocf-agent/mysql/host/progress.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
 #include "ocf-agent/mysql/recovery/slow_stop.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <unistd.h>
 
@@ -94,26 +93,31 @@ void await_start(const std::string& resource, pid_t pid)
     }
 }
 
-void keep_parked(ocf::Call call, const Settings& settings, pid_t pid)
+void end_unless_started(ocf::Call call, const Settings& settings, pid_t pid)
 {
-    const auto& resource = settings.resource;
-    // The stop takes the lock for a sign that the port is closed.
-    const auto closed = close_port(settings.port);
-    const auto lock = closed ? ProcessLock::take(stop_lock(resource), Deadline::after({}))
-                             : Result<ProcessLock>(closed.error());
-    if (!lock) {
-        log::warning(cat("could not park the server: ", lock.error().message));
-        remove_parking_mark(resource);
-        return;
-    }
-    await_start(resource, pid);
-    if (remove_parking_mark(resource)) {
+    await_start(settings.resource, pid);
+    if (remove_parking_mark(settings.resource)) {
         log::notice("shutting the parked server down, because the cluster has not started it");
         call.deadline = Deadline::after(call.environment.timeout);
         end_supervisor(pid);
         ask_server_to_end(pid);
         tell_work(call, settings, model::HostProgress::Work::stopping);
         finish_shutdown(call, settings, pid, WorkWatch(pid));
+    }
+}
+
+void keep_parked(const ocf::Call& call, const Settings& settings, pid_t pid)
+{
+    const auto keep = [&](Deadline) {
+        end_unless_started(call, settings, pid);
+        return Result<>();
+    };
+    // The stop takes the running job for a sign that the port is closed.
+    const auto closed = close_port(settings.port);
+    const auto kept = closed ? run_job(settings.resource, jobs::shutdown, keep) : closed.error();
+    if (!kept) {
+        log::warning(cat("could not park the server: ", kept.error().message));
+        remove_parking_mark(settings.resource);
     }
 }
 
@@ -128,18 +132,17 @@ bool park_server(const ocf::Call& call, const Settings& settings, pid_t pid)
     }
     auto begun = silence_server(call, settings);
     begun = begun ? write_state_file(parking_mark(resource), {{"pid", cat(pid)}}) : begun;
-    // Pacemaker's unit waits for a process of this name (pacemaker.service.conf).
-    begun = begun ? run_in_background("mmm-shutdown", {}, [=] { keep_parked(call, settings, pid); })
-                  : begun;
+    const auto keep = [=] { keep_parked(call, settings, pid); };
+    begun = begun ? run_in_background(std::string(jobs::shutdown.process), {}, keep) : begun;
     if (!begun) {
         log::warning(cat("could not park the server: ", begun.error().message));
         remove_parking_mark(resource);
         return false;
     }
     wait_for(call.deadline.within(keeper_budget), between_looks_at_keeper, [&] {
-        return is_still_stopping(resource) || !has_parking_mark(resource);
+        return is_job_running(resource, jobs::shutdown) || !has_parking_mark(resource);
     });
-    if (!is_still_stopping(resource)) {
+    if (!is_job_running(resource, jobs::shutdown)) {
         remove_parking_mark(resource);
         return false;
     }
@@ -154,7 +157,7 @@ bool park_server(const ocf::Call& call, const Settings& settings, pid_t pid)
 Result<> unpark_server(const ocf::Call& call, const Settings& settings)
 {
     const auto& resource = settings.resource;
-    if (!has_parking_mark(resource) || !is_still_stopping(resource)) {
+    if (!has_parking_mark(resource) || !is_job_running(resource, jobs::shutdown)) {
         return {};
     }
     if (auto leased = begin_lease(call); !leased) {
@@ -165,7 +168,7 @@ Result<> unpark_server(const ocf::Call& call, const Settings& settings)
     }
     if (remove_parking_mark(resource)) {
         wait_for(call.deadline.within(2 * tool_budget), between_looks_at_keeper, [&] {
-            return !is_still_stopping(resource);
+            return !is_job_running(resource, jobs::shutdown);
         });
     }
     return {};

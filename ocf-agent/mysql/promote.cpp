@@ -6,10 +6,10 @@
 #include "lib/node/note_store.h"
 #include "lib/node/observe.h"
 #include "ocf-agent/mysql/actions.h"
+#include "ocf-agent/mysql/checks/data_jobs.h"
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/report.h"
-#include "ocf-agent/mysql/jobs/data_jobs.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
@@ -228,7 +228,7 @@ Outcome become_writer(const ocf::Call& call, const Settings& settings, db::Serve
     }
 
     if (facts.skips_missing_rows && !is_writable) {
-        reset_memory_tables(settings, server);
+        reset_memory_tables(settings, server, call.deadline.within(std::chrono::seconds(15)));
     }
 
     if (gate) { // before the writer's address arrives

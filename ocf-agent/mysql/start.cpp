@@ -16,6 +16,7 @@
 #include "ocf-agent/mysql/host/shown_certificate.h"
 #include "ocf-agent/mysql/host/started_tables.h"
 #include "ocf-agent/mysql/host/versions.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/homecoming.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/mond_process.h"
@@ -28,7 +29,6 @@
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 #include "ocf-agent/mysql/server/writer_need.h"
 
 #include <optional>
@@ -259,7 +259,7 @@ ocf::Outcome start(const ocf::Call& call)
     tell_starting_version(call, settings);
     auto outcome = start_server(call, settings, need);
     const bool has_failed = outcome.code != ocf::ExitCode::success;
-    if (has_failed || is_still_starting(call.environment.resource)) {
+    if (has_failed || is_job_running(call.environment.resource, jobs::start)) {
         forget_starting_version(call, settings); // otherwise the first look at the server does
     }
     pace_starts(call, settings, has_failed ? StartResult::failed : StartResult::succeeded);

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/host/defects.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/lease_notes.h"
 #include "ocf-agent/mysql/mond_process.h"
@@ -23,7 +24,6 @@
 #include "ocf-agent/mysql/server/hung_server.h"
 #include "ocf-agent/mysql/server/server_process.h"
 #include "ocf-agent/mysql/server/site_environment.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 #include "ocf-agent/mysql/steps/client_drain.h"
 #include "ocf-agent/mysql/steps/closing.h"
 #include "ocf-agent/mysql/writer/going_alone.h"
@@ -155,7 +155,7 @@ Result<> end_all(
     while (pid) {
         end_supervisor(*pid);
         RETURN_IF_ERROR(end_in_time(call, settings, *pid, std::exchange(when_slow, [] {})));
-        if (is_still_stopping(settings.resource)) {
+        if (is_job_running(settings.resource, jobs::shutdown)) {
             return {};
         }
         log::info(cat("the server (pid ", *pid, ") has ended"));
@@ -227,7 +227,7 @@ void note_departure(const ocf::Call& call, const model::Transactions& had)
 ocf::Outcome stop(const ocf::Call& call)
 {
     const auto settings = settings_of(call.parameters);
-    if (is_still_stopping(settings.resource)) {
+    if (is_job_running(settings.resource, jobs::shutdown)) {
         return ocf::Outcome::success();
     }
     ocf::note_closed_server(call.environment.resource);
@@ -263,7 +263,7 @@ ocf::Outcome stop(const ocf::Call& call)
     give_up_lease(settings.resource, settings.port);
     if (!pid) {
         look_for_defect_of_data(call, settings);
-    } else if (!is_still_stopping(settings.resource)) {
+    } else if (!is_job_running(settings.resource, jobs::shutdown)) {
         // What a killed one had written last, a power cut right now would take away.
         note_server_ended(call.environment.resource, settings);
     }

@@ -12,7 +12,7 @@ endfunction()
 mmm_simulated(simulated_agent ocf-agent/mysql
     cluster_settings.cpp demote.cpp host_setup.cpp metadata.cpp monitor.cpp monitor_look.cpp notify.cpp
     parking.cpp promote.cpp start.cpp stop.cpp validate_all.cpp
-    server/check_settings.cpp
+    server/check_settings.cpp jobs/job_runner.cpp
     server/link_tls.cpp server/waiting_commits.cpp
     memory/cluster_memory.cpp memory/homecoming.cpp memory/lease_notes.cpp memory/lost_hosts.cpp memory/openings.cpp memory/record_safety.cpp
     memory/first_commit.cpp memory/recorder.cpp

@@ -9,6 +9,7 @@
 #include "lib/net/refused_attempts.h"
 #include "lib/node/observe.h"
 #include "lib/node/server_connections.h"
+#include "ocf-agent/mysql/checks/data_jobs.h"
 #include "ocf-agent/mysql/checks/monitor_checks.h"
 #include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
@@ -16,7 +17,6 @@
 #include "ocf-agent/mysql/host/promise_watch.h"
 #include "ocf-agent/mysql/host/started_tables.h"
 #include "ocf-agent/mysql/host/unsafe_tables.h"
-#include "ocf-agent/mysql/jobs/data_jobs.h"
 #include "ocf-agent/mysql/memory/events.h"
 #include "ocf-agent/mysql/recovery/start_pauses.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -332,7 +332,8 @@ void clear_data_doubts(
 {
 }
 
-void reset_memory_tables(const Settings& /*settings*/, db::Server& /*server*/)
+void reset_memory_tables(
+    const Settings& /*settings*/, db::Server& /*server*/, Deadline /*deadline*/)
 {
 }
 

@@ -14,7 +14,7 @@ namespace {
 
 void list_job_fields(auto& table, auto& record)
 {
-    table.field_if_set("pid", record.pid);
+    table.field_if_set("running", record.is_running);
     table.field("since", record.since_ms);
     table.field_if_set("failures", record.failures);
     table.field_if_set("error", record.error, FieldFormat{encode_field, decode_field});
@@ -49,7 +49,7 @@ bool may_start(const Job& job, const JobRecord& record, std::int64_t now_ms)
 bool is_overdue(const Job& job, const JobRecord& record, std::int64_t now_ms)
 {
     constexpr std::chrono::minutes time_to_end{1};
-    return record.pid != 0 &&
+    return record.is_running &&
            std::chrono::milliseconds(now_ms - record.since_ms) > job.budget + time_to_end;
 }
 
@@ -57,11 +57,13 @@ std::optional<std::string>
 describe_job(const Job& job, const JobRecord& record, std::int64_t now_ms)
 {
     // Each change of the line changes a node attribute, so it has no times and no counts.
-    constexpr std::int64_t short_run_ms = 5000;
-    if (record.pid != 0 && now_ms - record.since_ms >= short_run_ms) {
+    constexpr std::chrono::seconds short_run{15};
+    constexpr std::chrono::minutes failure_is_shown{15};
+    const std::chrono::milliseconds age(now_ms - record.since_ms);
+    if (record.is_running && age >= short_run) {
         return formatted("{} is running in the background", job.title);
     }
-    if (record.error.empty()) {
+    if (record.error.empty() || (job.pauses.empty() && age >= failure_is_shown)) {
         return std::nullopt;
     }
     return formatted("{} failed: {}", job.title, record.error);

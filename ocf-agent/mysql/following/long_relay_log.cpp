@@ -4,32 +4,32 @@
 
 #include "lib/base/background.h"
 #include "lib/base/log.h"
-#include "lib/base/process_lock.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 
 namespace mmm::mysql {
 
 namespace {
 
 constexpr std::chrono::seconds reading_time_of_action{2};
-constexpr std::chrono::hours longest_reading{24};
 
-std::string reading_lock(const Settings& settings)
+/// The job ends before `then`, which observes this host again.
+void read_to_end(ocf::Call call, const Settings& settings, const AfterReading& then)
 {
-    return model::lock_or_socket(settings.resource, ".reading");
-}
-
-/// Returns a connection that knows the relay log.
-Result<std::unique_ptr<db::Server>> read_to_end(const ocf::Call& call, const Settings& settings)
-{
-    const auto lock = ProcessLock::take(reading_lock(settings), Deadline::after({}));
-    RETURN_IF_ERROR(lock);
-    const auto deadline = Deadline::after(longest_reading);
-    auto server = connect_local(settings, deadline);
-    RETURN_IF_ERROR(server);
-    const auto self = observe_fully(settings, call.environment.node, **server, deadline);
-    return self.facts ? std::move(server) : Error{Errc::query_failed, self.error};
+    std::unique_ptr<db::Server> knowing;
+    const auto read =
+        run_job(settings.resource, jobs::relay_log, [&](Deadline deadline) -> Result<> {
+            auto server = connect_local(settings, deadline);
+            RETURN_IF_ERROR(server);
+            knowing = *std::move(server);
+            const auto self = observe_fully(settings, call.environment.node, *knowing, deadline);
+            return self.facts ? Result<>() : Error{Errc::query_failed, self.error};
+        });
+    if (read) {
+        call.deadline = Deadline::after(call.environment.timeout);
+        then(call, *knowing);
+    }
 }
 
 Error still_reading()
@@ -42,7 +42,7 @@ Error still_reading()
 Result<model::HostFacts> observe_with_relay_log(
     const ocf::Call& call, const Settings& settings, db::Server& server, const AfterReading& then)
 {
-    if (ProcessLock::holder(reading_lock(settings))) {
+    if (is_job_running(settings.resource, jobs::relay_log)) {
         return still_reading();
     }
     const auto& node = call.environment.node;
@@ -51,14 +51,8 @@ Result<model::HostFacts> observe_with_relay_log(
     if (!self.facts && self.unread && soon.passed()) {
         const auto facts = server.read_facts();
         if (facts && facts->uses_gtid) {
-            RETURN_IF_ERROR(run_in_background("mmm-relay-log", {}, [=] {
-                const auto knowing = read_to_end(call, settings);
-                log::failure(knowing ? Result<>() : knowing.error());
-                if (knowing) {
-                    auto later = call;
-                    later.deadline = Deadline::after(call.environment.timeout);
-                    then(later, **knowing);
-                }
+            RETURN_IF_ERROR(run_in_background(std::string(jobs::relay_log.process), {}, [=] {
+                read_to_end(call, settings, then);
             }));
             return still_reading();
         }

@@ -2,9 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/following/next_writer.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
-#include "lib/base/haste.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
@@ -15,10 +13,10 @@
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/openings.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 
 #include <chrono>
 
@@ -32,7 +30,7 @@ constexpr std::chrono::seconds opening_budget{10};
 /// A server must not acknowledge commits before its start has told the cluster that it is back.
 bool has_started_server(const Settings& settings)
 {
-    return find_server(settings) && !is_still_starting(settings.resource);
+    return find_server(settings) && !is_job_running(settings.resource, jobs::start);
 }
 
 bool is_address_of(const Settings& settings, const std::string& address, const std::string& host)
@@ -183,15 +181,16 @@ void turn_to_next_writer(const ocf::Call& call)
         return;
     }
     const auto& writer = promote.front();
-    log::failure(run_in_background("mmm-follower", {}, [=] {
-        make_haste();
+    const auto turn = [=](Deadline) {
         const auto last = TermStore(settings).read_opening(writer, call.deadline);
         stop_receiving(call, settings, writer, promotion);
         apply_for_next_writer(call, settings, writer);
         if (last && wait_for_next_opening(call, writer, *last, Deadline::after(opening_budget))) {
             settle_behind(call, settings, writer, promotion);
         }
-    }));
+        return Result<>();
+    };
+    log::failure(start_job(settings.resource, jobs::next_writer, turn, IfRunning::overlap));
 }
 
 void follow_new_writer(const ocf::Call& call)
@@ -204,7 +203,7 @@ void follow_new_writer(const ocf::Call& call)
         return;
     }
     const auto settings = settings_of(call.parameters);
-    auto begun = run_in_background("mmm-follower", {}, [=] {
+    const auto settle = [=](Deadline) {
         if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {
             settle_behind(call, settings, writer, promotion);
         } else {
@@ -214,10 +213,9 @@ void follow_new_writer(const ocf::Call& call)
                     "switch its replication to it; mmm_control why shows whether there is a writer "
                     "now"));
         }
-    });
-    if (!begun) {
-        log::error(begun.error().message);
-    }
+        return Result<>();
+    };
+    log::failure(start_job(resource, jobs::new_writer, settle, IfRunning::overlap));
 }
 
 } // namespace mmm::mysql

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/following/other_site.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -15,6 +14,7 @@
 #include "lib/node/site_store.h"
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/closing.h"
 
@@ -115,11 +115,7 @@ Result<> keep_site_term_in_data(const ocf::Call& call, const Settings& settings)
 /// An address that nobody has takes seconds to fail, and a commit may wait for a replica.
 void watch_in_background(const ocf::Call& call, const Settings& settings, bool is_open)
 {
-    log::failure(run_in_background("mmm-site", {}, [=] {
-        const auto lock = lock_site(settings.resource, Deadline::after({}));
-        if (!lock) {
-            return;
-        }
+    log::failure(start_job(settings.resource, jobs::other_site, [=](Deadline) {
         const auto kept = is_open ? keep_site_term_in_data(call, settings) : Result<>();
         const auto found = look_at_source(call, settings);
         auto doubts = found.value_or({});
@@ -134,6 +130,7 @@ void watch_in_background(const ocf::Call& call, const Settings& settings, bool i
             log::info(cat("could not check the other site: ", error->message));
         }
         keep_doubts(settings.resource, "site", doubts);
+        return Result<>();
     }));
 }
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/following/salvage.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -16,6 +15,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/following/long_relay_log.h"
 #include "ocf-agent/mysql/host/judge.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/steps/plan_runner.h"
 
@@ -238,8 +238,11 @@ void apply_after_start(
 Result<> end_salvage_in_time(
     const ocf::Call& call, const Settings& settings, const model::HostProgress& progress)
 {
-    return run_in_background(
-        "mmm-applier", {}, [=] { wait_for_salvage(call, settings, progress); });
+    const auto wait = [=](Deadline) {
+        wait_for_salvage(call, settings, progress);
+        return Result<>();
+    };
+    return start_job(settings.resource, jobs::salvage, wait, IfRunning::overlap);
 }
 
 void resume_salvage(
@@ -250,24 +253,21 @@ void resume_salvage(
         read_agent_state(resource).progress || !lock_replication(resource, Deadline::after({}))) {
         return; // somebody is at it
     }
-    log::failure(run_in_background("mmm-applier", {}, [=] {
+    const auto resume = [=](Deadline) -> Result<> {
         auto now = call;
         now.deadline = Deadline::after(longest_statement);
         const auto server = connect_local(settings, now.deadline);
-        if (!server) {
-            return;
-        }
+        RETURN_IF_ERROR(server);
         {
             const auto lock = lock_replication(resource, Deadline::after(salvage_interval));
-            const auto halted = lock ? halt_salvage(now, **server) : Result<>(Error(lock.error()));
-            if (!halted) {
-                log::warning(halted.error().message);
-                return;
-            }
+            RETURN_IF_ERROR(lock);
+            RETURN_IF_ERROR(halt_salvage(now, **server));
         }
         now.deadline = Deadline::after(call.environment.timeout);
         apply_what_was_received(now, settings, **server);
-    }));
+        return {};
+    };
+    log::failure(start_job(resource, jobs::salvage, resume, IfRunning::overlap));
 }
 
 Result<bool> end_needless_salvage(

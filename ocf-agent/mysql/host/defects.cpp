@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/defects.h"
 
-#include "lib/base/background.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
@@ -15,6 +14,7 @@
 #include "lib/node/mount_points.h"
 #include "lib/node/note_store.h"
 #include "ocf-agent/mysql/host/awaited_data.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/server_log.h"
 
 #include <unistd.h>
@@ -82,9 +82,11 @@ void report_defect(
     if (defect && settings.rebuilds) {
         log::failure(write_defect(settings, *defect));
         if (!has_rebuilder()) {
-            log::failure(run_in_background("mmm-rebuild", {}, [=] {
+            const auto start = [=](Deadline) {
                 start_rebuilder(call.environment.node, settings, *defect);
-            }));
+                return Result<>();
+            };
+            log::failure(start_job(resource, jobs::defect, start, IfRunning::overlap));
         }
         return;
     }
@@ -103,11 +105,13 @@ void look_for_defect_of_data(const ocf::Call& call, const Settings& settings)
     if (!settings.rebuilds || !call.environment.promotable) {
         return;
     }
-    log::failure(run_in_background("mmm-rebuild", {}, [=] {
+    const auto check = [=](Deadline) {
         if (const auto defect = defect_of_data(call, settings)) {
             report_defect(call, settings, defect);
         }
-    }));
+        return Result<>();
+    };
+    log::failure(start_job(settings.resource, jobs::defect, check, IfRunning::wait));
 }
 
 void note_place_of_data(const Settings& settings)

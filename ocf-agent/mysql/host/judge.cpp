@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/judge.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
@@ -19,6 +18,7 @@
 #include "ocf-agent/mysql/host/reach.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/host/versions.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -366,10 +366,12 @@ void judge_stop(const ocf::Call& call, const Settings& settings, bool server_run
     log_all(judgement.log);
     publish_score(call);
     // The other master may wait for this stop.
-    log::failure(run_in_background("mmm-judge", {}, [=] {
+    const auto report = [=](Deadline) {
         pause_for(clients_first);
         publish_last_report(call, settings);
-    }));
+        return Result<>();
+    };
+    log::failure(start_job(settings.resource, jobs::last_report, report, IfRunning::overlap));
 }
 
 model::AdminOrder current_order(const ocf::Call& call)

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/notes_watch.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -18,6 +17,7 @@
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/host/started_tables.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -117,10 +117,6 @@ void renew_notes(
 {
     const auto& [facts, log] = server;
     const auto& resource = settings.resource;
-    const auto lock = lock_upkeep(resource, Deadline::after({}));
-    if (!lock) {
-        return;
-    }
     const bool has_writer = !read_agent_state(resource).role.writer.empty();
     const auto data = with_end_of_log(own_data(call, settings, facts), log);
     const auto noted = note_syncs(resource, unsynced_of(settings, log));
@@ -203,10 +199,11 @@ void keep_notes(
         state.doubts.contains("notes") ||
         uptime_ms() - state.notes.written_at_ms >= notes_interval_ms) {
         // A slow system disk must not make the monitor fail.
-        log::failure(run_in_background("mmm-notes", {}, [=] {
+        log::failure(start_job(resource, jobs::notes, [=](Deadline) {
             const ocf::Call later{
                 call.environment, call.parameters, Deadline::after(2 * tool_budget)};
             renew_notes(later, settings, {facts, *log}, situation);
+            return Result<>();
         }));
     }
 }

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/package_care.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/node/login_keeper.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/server_process.h"
 
 #include <sys/stat.h>
@@ -60,8 +60,9 @@ void reopen_rotated_logs(const Settings& settings)
     // Without log_error the server writes to our own file, which it cannot open anew.
     std::error_code gone;
     if (!std::filesystem::read_symlink(errors, gone).string().starts_with("/var/log/mmm-ha/")) {
-        log::failure(
-            run_in_background("mmm-judge", {}, [=] { log::failure(flush_text_logs(settings)); }));
+        log::failure(start_job(settings.resource, jobs::log_flush, [=](Deadline) {
+            return flush_text_logs(settings);
+        }));
     }
 }
 

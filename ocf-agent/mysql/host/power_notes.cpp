@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/host/power_notes.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -18,6 +17,7 @@
 #include "lib/node/term_store.h"
 #include "ocf-agent/mysql/host/notes_watch.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/recorder.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -315,18 +315,16 @@ void note_server_ended(const std::string& resource, const Settings& settings)
         return;
     }
     // A disk that stalls must not hold up the stop.
-    log::failure(run_in_background("mmm-writeback", {}, [=] {
-        if (const auto written = write_back(unsynced); !written) {
-            log::warning(written.error().message);
-            return;
-        }
+    const auto flush = [=](Deadline) -> Result<> {
+        RETURN_IF_ERROR(write_back(unsynced));
         // The next server may run already, or notes its boot when it has started and this is done.
-        log::failure(change_notes(resource, [&](model::HostNotes& notes) {
+        return change_notes(resource, [&](model::HostNotes& notes) {
             if (!find_server(settings)) {
                 notes.server_ended(this_boot());
             }
-        }));
-    }));
+        });
+    };
+    log::failure(start_job(resource, jobs::write_back, flush, IfRunning::wait));
 }
 
 Result<> note_fetching_again(

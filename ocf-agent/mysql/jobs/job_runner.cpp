@@ -6,13 +6,11 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/format.h"
+#include "lib/base/haste.h"
 #include "lib/base/log.h"
+#include "lib/base/process_lock.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
-
-#include <unistd.h>
-
-#include <csignal>
 
 namespace mmm::mysql {
 
@@ -21,9 +19,9 @@ namespace {
 using model::Job;
 using model::JobRecord;
 
-Result<FileLock> lock_job(const std::string& resource, const Job& job, Deadline deadline)
+std::string lock_of_job(const std::string& resource, const Job& job)
 {
-    return FileLock::take(model::lock_or_socket(resource, cat(".job-", job.name)), deadline);
+    return model::lock_or_socket(resource, cat(".", job.name));
 }
 
 JobRecord record_of_job(const AgentState& state, const Job& job)
@@ -56,41 +54,65 @@ void record_job_failure(const std::string& resource, const Job& job, const std::
     });
 }
 
-void run_job(
-    const std::string& resource, const Job& job, const std::function<Result<>(Deadline)>& work)
+void remove_job_record(const std::string& resource, const Job& job)
 {
-    // A monitor takes the lock for a moment, to see whether the job runs.
-    constexpr std::chrono::milliseconds moment{100};
-    const auto lock = lock_job(
-        resource, job, Deadline::after(job.overlap == Job::Overlap::wait ? job.budget : moment));
-    if (!lock) {
-        return;
-    }
-    change_job_record(resource, job, [](JobRecord& record) {
-        record.pid = ::getpid();
-        record.since_ms = uptime_ms();
-    });
-    if (const auto done = work(Deadline::after(job.budget)); !done) {
-        record_job_failure(resource, job, done.error().message);
-    } else {
-        change_job_record(resource, job, [](JobRecord& record) { record = {}; });
-    }
+    change_job_record(resource, job, [](JobRecord& record) { record = {}; });
 }
 
 } // namespace
 
-void start_job(
-    const std::string& resource, const Job& job, const std::function<Result<>(Deadline)>& work)
+Result<>
+run_job(const std::string& resource, const Job& job, const JobWork& work, IfRunning if_running)
+{
+    const auto lock = ProcessLock::take(
+        lock_of_job(resource, job),
+        Deadline::after(if_running == IfRunning::wait ? job.budget : std::chrono::seconds(0)));
+    if (!lock && lock.error().code == Errc::conflict && if_running != IfRunning::overlap) {
+        return lock.error();
+    }
+    if (lock) {
+        change_job_record(resource, job, [](JobRecord& record) {
+            record.is_running = true;
+            record.since_ms = uptime_ms();
+        });
+    }
+    auto done = work(Deadline::after(job.budget));
+    if (!done) {
+        record_job_failure(resource, job, done.error().message);
+    } else if (lock) {
+        remove_job_record(resource, job);
+    }
+    return done;
+}
+
+Result<>
+start_job(const std::string& resource, const Job& job, const JobWork& work, IfRunning if_running)
 {
     if (!model::may_start(job, record_of_job(read_agent_state(resource), job), uptime_ms()) ||
-        (job.overlap == Job::Overlap::skip && !lock_job(resource, job, Deadline::after({})))) {
-        return;
+        (if_running == IfRunning::skip && is_job_running(resource, job))) {
+        return {};
     }
-    const auto begun =
-        run_in_background(std::string(job.process), {}, [=] { run_job(resource, job, work); });
-    if (!begun) {
-        record_job_failure(resource, job, begun.error().message);
+    return run_in_background(std::string(job.process), {}, [=] {
+        if (job.is_urgent) {
+            make_haste();
+        }
+        static_cast<void>(run_job(resource, job, work, if_running)); // a failure is recorded
+    });
+}
+
+bool is_job_running(const std::string& resource, const Job& job)
+{
+    return ProcessLock::holder(lock_of_job(resource, job)).has_value();
+}
+
+Result<> end_job(const std::string& resource, const Job& job, Deadline deadline)
+{
+    if (!is_job_running(resource, job)) {
+        return {};
     }
+    RETURN_IF_ERROR(ProcessLock::end_holder(lock_of_job(resource, job), deadline));
+    remove_job_record(resource, job);
+    return {};
 }
 
 void postpone_job(const std::string& resource, const Job& job, unsigned failures)
@@ -106,7 +128,7 @@ void forget_job(const std::string& resource, const Job& job)
 {
     if (record_of_job(read_agent_state(resource), job).failures != 0) {
         change_job_record(resource, job, [](JobRecord& record) {
-            record = record.pid == 0 ? JobRecord() : JobRecord{record.pid, record.since_ms};
+            record = record.is_running ? JobRecord{true, record.since_ms} : JobRecord();
         });
     }
 }
@@ -118,17 +140,14 @@ model::Checked check_jobs(const std::string& resource)
     };
     model::Checked checked;
     for (const auto* job : jobs::all) {
-        if (const auto record = record_of(*job); record.pid != 0) {
-            // The record is read again under the lock, because the job may have ended just now.
-            if (const auto lock = lock_job(resource, *job, Deadline::after({})); lock) {
-                if (record_of(*job).pid != 0) {
-                    record_job_failure(resource, *job, "its process ended unexpectedly");
-                }
-            } else if (model::is_overdue(*job, record, uptime_ms()) && record == record_of(*job)) {
-                ::kill(static_cast<pid_t>(record.pid), SIGKILL);
-                record_job_failure(
-                    resource, *job, formatted("it took longer than {} s", job->budget.count()));
-            }
+        const auto record = record_of(*job);
+        // The record is read again, because the job may have ended in between.
+        if (record.is_running && !is_job_running(resource, *job) && record == record_of(*job)) {
+            record_job_failure(resource, *job, "its process ended unexpectedly");
+        } else if (model::is_overdue(*job, record, uptime_ms())) {
+            log::failure(end_job(resource, *job, Deadline::after(std::chrono::milliseconds(500))));
+            record_job_failure(
+                resource, *job, formatted("it took longer than {} s", job->budget.count()));
         }
         if (auto line = model::describe_job(*job, record_of(*job), uptime_ms())) {
             checked.doubts.push_back({model::Trouble::job, *std::move(line)});

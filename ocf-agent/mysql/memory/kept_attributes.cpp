@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
@@ -10,6 +9,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/record_safety.h"
 #include "ocf-agent/mysql/server/budgets.h"
 
@@ -143,13 +143,14 @@ void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attrib
         })) {
         return;
     }
-    log::failure(run_in_background("mmm-notes", {}, [=] {
+    const auto keep = [=](Deadline) {
         const ocf::Call later{call.environment, call.parameters, Deadline::after(2 * tool_budget)};
-        const auto lock = lock_upkeep(later.environment.resource, later.deadline);
-        if (const auto kept = lock ? keep_attributes(later) : lock.error(); !kept) {
+        if (const auto kept = keep_attributes(later); !kept) {
             log::info(kept.error().message); // the next monitor does it
         }
-    }));
+        return Result<>();
+    };
+    log::failure(start_job(resource, jobs::notes, keep, IfRunning::wait));
 }
 
 std::string with_swept_copy(const ocf::Call& call, model::Stored what, const std::string& text)

@@ -15,8 +15,8 @@
 
 namespace mmm::mysql {
 
-/// Puts the attributes back if they were swept away, and renews the copies. The caller holds
-/// lock_upkeep(). Errors: those of the notes and of Pacemaker's tools; refused, without quorum.
+/// Puts the attributes back if they were swept away, and renews the copies. Only for
+/// jobs::notes. Errors: those of the notes and of Pacemaker's tools; refused, without quorum.
 Result<> keep_attributes(const ocf::Call& call);
 
 /// The same in the background, if the host's attributes are not those of its copies.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/memory/recorder.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
@@ -13,6 +12,7 @@
 #include "lib/model/host/data_standing.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/memory/cluster_memory.h"
 #include "ocf-agent/mysql/memory/first_commit.h"
 #include "ocf-agent/mysql/server/budgets.h"
@@ -255,9 +255,11 @@ void tell_move(const Settings& settings, const model::WriterRecord& term, const 
         entry.interruption_ms = 0;
         entry.outage.reset();
     } else if (entry.interruption_ms && model::commits_need_replica(term.durability)) {
-        log::failure(run_in_background("mmm-recorder", {}, [=] {
+        const auto finish = [=](Deadline) {
             finish_move(settings, term, entry, std::max(term.opened_at_ms, move.opened_at_ms));
-        }));
+            return Result<>();
+        };
+        log::failure(start_job(resource, jobs::first_commit, finish, IfRunning::overlap));
         entry.interruption_ms.reset();
         entry.outage.reset();
         entry.is_unfinished = true;
@@ -294,29 +296,27 @@ void tell_of_move(
         state.untold_move = move;
     });
     let_address_come(resource, term.writer);
-    log::failure(run_in_background("mmm-recorder", {}, [=] {
-        // Else a monitor would do the same beside this process.
-        const auto lock = lock_record(resource, Deadline::after({}));
+    const auto tell = [=](Deadline) {
         tell_move(settings, term, move);
         when_told();
         collect_losses(resource);
-    }));
+        return Result<>();
+    };
+    log::failure(start_job(resource, jobs::move_report, tell, IfRunning::overlap));
 }
 
 void finish_telling(const ocf::Call& call)
 {
-    const auto resource = call.environment.resource;
-    const auto untold = read_agent_state(resource).untold_move;
-    if (!untold || !lock_record(resource, Deadline::after({}))) { // somebody is still at it
+    const auto untold = read_agent_state(call.environment.resource).untold_move;
+    if (!untold) {
         return;
     }
     const auto settings = settings_of(call.parameters);
-    log::failure(run_in_background("mmm-recorder", {}, [=] {
-        const auto lock = lock_record(resource, Deadline::after({}));
+    log::failure(start_job(settings.resource, jobs::move_report, [=](Deadline) -> Result<> {
         const auto term = model::WriterRecord::parse(untold->record);
-        if (lock && term) {
-            tell_move(settings, *term, *untold);
-        }
+        RETURN_IF_ERROR(term);
+        tell_move(settings, *term, *untold);
+        return {};
     }));
 }
 
@@ -356,8 +356,11 @@ bool complete_history(const std::string& resource, const model::WriterRecord& la
     if (!model::is_new_opening(last, config::HistoryFile(resource).read().value_or({}))) {
         return false;
     }
-    log::failure(
-        run_in_background("mmm-recorder", {}, [=] { catch_up_history(resource, last.writer); }));
+    const auto catch_up = [=](Deadline) {
+        catch_up_history(resource, last.writer);
+        return Result<>();
+    };
+    log::failure(start_job(resource, jobs::history, catch_up, IfRunning::wait));
     return wall_clock_ms() - last.opened_at_ms < recent_ms; // of an older move nobody may ever tell
 }
 

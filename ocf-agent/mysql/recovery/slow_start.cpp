@@ -2,13 +2,12 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/recovery/slow_start.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/process_lock.h"
 #include "lib/base/wait.h"
 #include "ocf-agent/mysql/host/progress.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 
 #include <utility>
 
@@ -19,7 +18,6 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr milliseconds starter_budget{1000};
-constexpr milliseconds lock_budget{500};
 constexpr milliseconds begin_interval{2};
 constexpr milliseconds length_of_a_wait{2000};
 
@@ -61,11 +59,7 @@ Result<> go_on_starting(
     now.deadline = Deadline::after(starter_budget);
     // Before the action ends: the other hosts look for this when they hear of the start.
     tell_work(now, settings, model::HostProgress::Work::starting);
-    auto begun = run_in_background("mmm-starter", {}, [=] {
-        const auto lock = ProcessLock::take(start_lock(resource), Deadline::after(lock_budget));
-        if (!lock) {
-            return; // an earlier start has begun this
-        }
+    auto begun = start_job(resource, jobs::start, [=](Deadline) {
         auto later = call;
         auto going_on = launch;
         auto connected = wait_for_login(later, settings, going_on);
@@ -75,16 +69,17 @@ Result<> go_on_starting(
             log::error(std::move(settled).error().during("could not start the server").message);
             static_cast<void>(kill_server(settings, going_on.pid(), later.deadline));
         }
+        return Result<>(); // the next monitor reports the missing server
     });
     wait_for(Deadline::after(starter_budget), begin_interval, [&] {
-        return !begun || is_still_starting(resource);
+        return !begun || is_job_running(resource, jobs::start);
     });
     return begun;
 }
 
 Result<> end_background_start(const std::string& resource, Deadline deadline)
 {
-    auto ended = ProcessLock::end_holder(start_lock(resource), deadline);
+    auto ended = end_job(resource, jobs::start, deadline);
     end_work(resource, model::HostProgress::Work::starting);
     return ended;
 }

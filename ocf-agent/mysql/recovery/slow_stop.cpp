@@ -2,19 +2,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/recovery/slow_stop.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
-#include "lib/base/process_lock.h"
 #include "lib/base/wait.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/host/progress.h"
 #include "ocf-agent/mysql/host/report.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/server_process.h"
-#include "ocf-agent/mysql/server/unfinished_work.h"
 #include "ocf-agent/mysql/server/work_watch.h"
 
 namespace mmm::mysql {
@@ -44,25 +42,18 @@ kill_in_shutdown(const ocf::Call& call, const Settings& settings, pid_t pid, std
     return killed;
 }
 
-void watch_shutdown(
-    const ocf::Call& call, const Settings& settings, pid_t pid, const WorkWatch& work)
-{
-    if (const auto lock = ProcessLock::take(stop_lock(settings.resource), Deadline::after({}))) {
-        finish_shutdown(call, settings, pid, work);
-    }
-}
-
 Result<>
 go_on_stopping(const ocf::Call& call, const Settings& settings, pid_t pid, const WorkWatch& work)
 {
     log::notice(cat("the server (pid ", pid, ") goes on with its shutdown in the background"));
     // Before the action ends: tools must not take the server for gone.
     tell_work(call, settings, model::HostProgress::Work::stopping);
-    // Pacemaker's unit waits for a process of this name (pacemaker.service.conf).
-    RETURN_IF_ERROR(
-        run_in_background("mmm-shutdown", {}, [=] { watch_shutdown(call, settings, pid, work); }));
+    RETURN_IF_ERROR(start_job(settings.resource, jobs::shutdown, [=](Deadline) {
+        finish_shutdown(call, settings, pid, work);
+        return Result<>();
+    }));
     wait_for(Deadline::after(stopper_budget), std::chrono::milliseconds(2), [&] {
-        return is_still_stopping(settings.resource) || !is_alive(pid);
+        return is_job_running(settings.resource, jobs::shutdown) || !is_alive(pid);
     });
     return {};
 }
@@ -131,9 +122,9 @@ Result<> outlast_shutdown(const ocf::Call& call, WriterNeed& need)
     const auto& resource = call.environment.resource;
     // The other half of the time is for the start.
     wait_for(call.deadline.minus(call.environment.timeout / 2), between_looks_at_shutdown, [&] {
-        return !is_still_stopping(resource) || need.is_urgent();
+        return !is_job_running(resource, jobs::shutdown) || need.is_urgent();
     });
-    return is_still_stopping(resource)
+    return is_job_running(resource, jobs::shutdown)
                ? Error{Errc::timeout, "it is still shutting down; the cluster tries again"}
                : Result<>();
 }

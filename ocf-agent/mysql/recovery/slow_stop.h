@@ -29,7 +29,7 @@ Result<> shut_down(
     Deadline kill_at,
     const std::function<void()>& when_slow);
 
-/// For a background process that holds stop_lock(). Waits for a shutdown that has begun, and kills
+/// For jobs::shutdown. Waits for a shutdown that has begun, and kills
 /// a server that makes no progress.
 void finish_shutdown(ocf::Call call, const Settings& settings, pid_t pid, WorkWatch work);
 

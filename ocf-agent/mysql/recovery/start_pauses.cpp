@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/recovery/start_pauses.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"
-#include "lib/base/process_lock.h"
 #include "lib/base/state_file.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
@@ -17,6 +15,7 @@
 #include "lib/node/read_options.h"
 #include "ocf-agent/mysql/host/disk_report.h"
 #include "ocf-agent/mysql/host/progress.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 #include "ocf-agent/mysql/server/budgets.h"
 #include "ocf-agent/mysql/server/check_settings.h"
 #include "ocf-agent/mysql/server/disk_room.h"
@@ -33,11 +32,6 @@ namespace {
 constexpr std::chrono::seconds between_looks_for_repair{3};
 /// While clients cannot write, a pause ends after this time: this host may be their only writer.
 constexpr std::chrono::seconds pause_while_needed{10};
-
-std::string pause_lock(const Settings& settings)
-{
-    return model::lock_or_socket(settings.resource, ".pause");
-}
 
 std::string pause_attribute(const Settings& settings)
 {
@@ -83,12 +77,8 @@ bool may_clients_wait(const Settings& settings)
            std::ranges::any_of(*waits, has_waiting_commits);
 }
 
-void sit_out_pause(const ocf::Call& call, const Settings& settings, std::chrono::seconds pause)
+Result<> sit_out_pause(const ocf::Call& call, const Settings& settings, std::chrono::seconds pause)
 {
-    const auto lock = ProcessLock::take(pause_lock(settings), Deadline::after(tool_budget));
-    if (!lock) {
-        return;
-    }
     DiskReport disks(settings);
     const auto before = look_around(call, settings, disks);
     const auto shortest = Deadline::after(pause_while_needed);
@@ -97,9 +87,8 @@ void sit_out_pause(const ocf::Call& call, const Settings& settings, std::chrono:
                (shortest.passed() && may_clients_wait(settings));
     });
     // Pacemaker 2.1.5 would not look again by itself before cluster-recheck-interval has passed.
-    log::failure(
-        cluster::PacemakerTools().delete_node_attribute(
-            pause_attribute(settings), Deadline::after(tool_budget), call.environment.node));
+    return cluster::PacemakerTools().delete_node_attribute(
+        pause_attribute(settings), Deadline::after(tool_budget), call.environment.node);
 }
 
 model::FailedStarts count_failed_start(const std::string& path)
@@ -126,7 +115,7 @@ void pace_starts(const ocf::Call& call, const Settings& settings, StartResult re
     auto now = call; // the start may have used up its time
     now.deadline = Deadline::after(hearsay_budget);
     // A cleanup has ended the last pause.
-    log::failure(ProcessLock::end_holder(pause_lock(settings), now.deadline));
+    log::failure(end_job(settings.resource, jobs::start_pause, now.deadline));
     const auto path = model::stored_path("mysql-R.failing", settings.resource);
     // mmm_mond, which measures the disks otherwise, runs only beside a server.
     if (result == StartResult::failed || ::unlink(path.c_str()) == 0) {
@@ -145,9 +134,8 @@ void pace_starts(const ocf::Call& call, const Settings& settings, StartResult re
         cat(wall_clock() + pause.count()),
         now.deadline,
         call.environment.node);
-    begun = begun
-                ? run_in_background("mmm-pause", {}, [=] { sit_out_pause(call, settings, pause); })
-                : std::move(begun);
+    const auto sit_out = [=](Deadline) { return sit_out_pause(call, settings, pause); };
+    begun = begun ? start_job(settings.resource, jobs::start_pause, sit_out) : std::move(begun);
     log::failure(begun);
     if (begun) {
         log::notice(

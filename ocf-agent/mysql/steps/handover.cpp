@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "ocf-agent/mysql/steps/handover.h"
 
-#include "lib/base/background.h"
 #include "lib/base/cat.h"
 #include "lib/base/log.h"
 #include "lib/base/wait.h"
@@ -10,6 +9,7 @@
 #include "lib/model/writer/writer_plans.h"
 #include "lib/node/catch_up_watch.h"
 #include "lib/node/observe.h"
+#include "ocf-agent/mysql/jobs/job_runner.h"
 
 #include <algorithm>
 #include <array>
@@ -35,7 +35,6 @@ constexpr milliseconds time_to_answer{100};
 
 /// The clients have their next writer by then.
 constexpr std::chrono::milliseconds after_the_move{1000};
-constexpr milliseconds time_to_end_later{60000};
 
 /// Administrators can write into other closed servers, so their sessions must end before the
 /// closed server tells what it has.
@@ -253,13 +252,13 @@ Result<> Handover::end_all_sessions()
 void Handover::end_later(std::vector<model::ClientSession> sessions) const
 {
     log::info(cat(sessions.size(), " client connections will be ended after the switchover"));
-    log::failure(run_in_background(
-        "mmm-sessions", {}, [settings = settings_, sessions = std::move(sessions)] {
-            // Connected first: a server that is restarted meanwhile numbers its sessions anew.
-            const auto server = connect_local(settings, Deadline::after(time_to_end_later));
-            pause_for(after_the_move);
-            log::failure(server ? (*server)->end_sessions(sessions) : server.error());
-        }));
+    const auto end = [settings = settings_, sessions = std::move(sessions)](Deadline deadline) {
+        // Connected first: a server that is restarted meanwhile numbers its sessions anew.
+        const auto server = connect_local(settings, deadline);
+        pause_for(after_the_move);
+        return server ? (*server)->end_sessions(sessions) : server.error();
+    };
+    log::failure(start_job(settings_.resource, jobs::sessions, end, IfRunning::overlap));
 }
 
 } // namespace mmm::mysql

@@ -43,7 +43,7 @@ mmm_unit_test(model_writer_test
     LIBRARIES mmm_model)
 mmm_unit_test(model_following_test
     SOURCES following/chores_test.cpp following/following_test.cpp following/hold_up_test.cpp following/ring_limit_test.cpp
-        following/worker_watch_test.cpp
+        following/peer_catch_up_test.cpp following/worker_watch_test.cpp
     ALONE following/place_plans_test.cpp
     LIBRARIES mmm_model)
 mmm_unit_test(model_promotion_test

@@ -24,14 +24,31 @@ TEST(AFailedJob, WaitsLongerAfterEachFailure)
 
 TEST(ARunningJob, IsOverdueAMinuteAfterItsBudget)
 {
-    EXPECT_FALSE(is_overdue(a_job, {.pid = 7}, 160000));
-    EXPECT_TRUE(is_overdue(a_job, {.pid = 7}, 160001));
+    EXPECT_FALSE(is_overdue(a_job, {.is_running = true}, 160000));
+    EXPECT_TRUE(is_overdue(a_job, {.is_running = true}, 160001));
     EXPECT_FALSE(is_overdue(a_job, {.failures = 1}, 160001));
+}
+
+TEST(ARunningJob, IsShownOnlyIfItTakesLong)
+{
+    EXPECT_EQ(describe_job(a_job, {.is_running = true}, 14999), std::nullopt);
+    EXPECT_EQ(
+        describe_job(a_job, {.is_running = true}, 15000),
+        "the comparison is running in the background");
+}
+
+TEST(AFailedJob, IsShownUntilItsRetryOrElseForFifteenMinutes)
+{
+    constexpr Job once{"event", "mmm-recorder", "recording an event", std::chrono::seconds(30)};
+    const JobRecord failed{.failures = 1, .error = "it died"};
+    EXPECT_EQ(describe_job(once, failed, 899999), "recording an event failed: it died");
+    EXPECT_EQ(describe_job(once, failed, 900000), std::nullopt);
+    EXPECT_EQ(describe_job(a_job, failed, 900000), "the comparison failed: it died");
 }
 
 TEST(AJobsRecord, KeepsAnyErrorText)
 {
-    const JobRecord record{0, 5, 2, "pid=3; 100%\nfailed"};
+    const JobRecord record{false, 5, 2, "pid=3; 100%\nfailed"};
     EXPECT_EQ(JobRecord::parse(record.to_text()), record);
     EXPECT_EQ(describe_job(a_job, {.error = "it died"}, 0), "the comparison failed: it died");
 }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-#include "ocf-agent/mysql/jobs/data_jobs.h"
+#include "ocf-agent/mysql/checks/data_jobs.h"
 
 #include "lib/base/cat.h"
 #include "lib/base/format.h"
@@ -142,6 +142,28 @@ Result<> catch_up_with_peers(const ocf::Call& call, const Settings& settings)
     return run_plan(plan, call, settings, **server);
 }
 
+/// A reader's open transaction blocks the lock. Ending the readers' sessions costs less than
+/// replicas that stop at duplicate keys.
+Result<> truncate_on_all_hosts(const Settings& settings, Deadline deadline)
+{
+    const auto session = connect_local(settings, deadline);
+    RETURN_IF_ERROR(session);
+    auto& server = **session;
+    bool was_locked = false;
+    const auto truncate = [&] {
+        return server.truncate_memory_tables(has_own_init_file(settings), [&] {
+            was_locked = true;
+            return server.skip_missing_rows(false);
+        });
+    };
+    auto done = truncate();
+    if (done || was_locked) {
+        return done;
+    }
+    RETURN_IF_ERROR(server.end_client_sessions());
+    return truncate();
+}
+
 } // namespace
 
 void clear_data_doubts(
@@ -164,18 +186,18 @@ void clear_data_doubts(
         forget_job(resource, jobs::peer_comparison);
     } else if (
         needs_proof && call.environment.promotable && !state.role.quarantine && !state.progress) {
-        start_job(resource, jobs::peer_catch_up, [=](Deadline deadline) {
+        log::failure(start_job(resource, jobs::peer_catch_up, [=](Deadline deadline) {
             return catch_up_with_peers({call.environment, call.parameters, deadline}, settings);
-        });
+        }));
     }
     if (known.doubt.empty() || (!needs_proof && !known.lacks_memory_rows)) {
         forget_job(resource, jobs::comparison);
         return;
     }
     if (has_no_writer && !state.refusal.empty() && !known.differs) {
-        start_job(resource, jobs::peer_comparison, [=](Deadline deadline) {
+        log::failure(start_job(resource, jobs::peer_comparison, [=](Deadline deadline) {
             return run_comparison(resource, node, deadline);
-        });
+        }));
         return;
     }
     if (known.differs) {
@@ -183,26 +205,34 @@ void clear_data_doubts(
     }
     if (facts.read_only ? sees_writer(state.role, facts) && state.host.checks.all_ok()
                         : call.environment.expects_promoted()) {
-        start_job(
+        log::failure(start_job(
             resource, jobs::comparison, [=, host = facts.read_only ? node : ""](Deadline deadline) {
                 return compare_with_writer(resource, host, deadline);
-            });
+            }));
     }
 }
 
-void reset_memory_tables(const Settings& settings, db::Server& server)
+void reset_memory_tables(const Settings& settings, db::Server& server, Deadline deadline)
 {
+    const auto& resource = settings.resource;
     log::notice("the restart has emptied this host's MEMORY tables: emptying them on all hosts");
-    start_job(settings.resource, jobs::memory_reset, [=](Deadline deadline) -> Result<> {
-        const auto session = connect_local(settings, deadline);
-        RETURN_IF_ERROR(session);
-        return (*session)->truncate_memory_tables(
-            has_own_init_file(settings), [&] { return (*session)->skip_missing_rows(false); });
-    });
-    wait_for(Deadline::after(5s), 5ms, [&] {
+    log::failure(start_job(resource, jobs::memory_reset, [=](Deadline end) {
+        return truncate_on_all_hosts(settings, end);
+    }));
+    const auto time_to_begin = deadline.within(1s);
+    const auto are_locked = [&] {
         const auto facts = server.read_facts();
-        return !facts || !facts->skips_missing_rows;
+        return facts && !facts->skips_missing_rows;
+    };
+    wait_for(deadline, 5ms, [&] {
+        return are_locked() ||
+               (time_to_begin.passed() && !is_job_running(resource, jobs::memory_reset));
     });
+    // A later TRUNCATE would delete rows that clients have written to the new writer.
+    if (!are_locked()) {
+        log::warning("could not lock the MEMORY tables, so the replicas keep their old rows");
+        log::failure(end_job(resource, jobs::memory_reset, Deadline::after(1s)));
+    }
 }
 
 } // namespace mmm::mysql

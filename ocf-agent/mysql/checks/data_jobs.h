@@ -20,7 +20,8 @@ void clear_data_doubts(
     const model::ServerFacts& facts);
 
 /// For a new writer whose MEMORY tables were not refilled after its start: empties them on all
-/// hosts. Returns when they are locked, because the rest needs a replica's acknowledgement.
-void reset_memory_tables(const Settings& settings, db::Server& server);
+/// hosts. Returns when they are locked, because the rest needs a replica's acknowledgement. If they
+/// are not locked by the deadline, they are not emptied at all.
+void reset_memory_tables(const Settings& settings, db::Server& server, Deadline deadline);
 
 } // namespace mmm::mysql

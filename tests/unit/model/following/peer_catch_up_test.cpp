@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: mmm-ha contributors
+// SPDX-License-Identifier: GPL-2.0-or-later
+// After a power cut no host is writable. m1 was the last writer, and m2 lacks its last commits.
+#include "lib/model/following/peer_catch_up.h"
+#include "tests/unit/model/host/host_builder.h"
+
+#include <gtest/gtest.h>
+
+namespace mmm::model {
+namespace {
+
+std::string source_for(const HostFacts& self, const std::vector<HostFacts>& peers)
+{
+    WriterRecord last;
+    last.writer = "m1";
+    last.identity.server_id = 1;
+    last.opened = Transactions::parse("0-1-50").value_or({});
+    const auto step = plan_peer_catch_up(self, peers, last);
+    return step ? step->host : "nobody";
+}
+
+TEST(AHostWithoutAWriter, CatchesUpWithTheHostThatHasMost)
+{
+    const HostFacts self = Host("m2").has("0-1-90");
+    EXPECT_EQ(source_for(self, {Host("s1").has("0-1-95"), Host("m1").has("0-1-100")}), "m1");
+    EXPECT_EQ(source_for(self, {Host("s1").has("0-1-95"), Host("m1").silent("down")}), "s1");
+    EXPECT_EQ(source_for(self, {Host("s1").has("0-1-90"), Host("m1").has("0-1-90")}), "nobody");
+}
+
+TEST(AHostWithoutAWriter, FetchesNothingThatTheLastWriterHasNotWritten)
+{
+    EXPECT_EQ(source_for(Host("m2").has("0-1-90"), {Host("s1").has("0-1-95,0-11-96")}), "nobody");
+}
+
+TEST(AHostWithoutAWriter, FetchesNothingFromAHostWhoseCommitsMayStillWait)
+{
+    HostFacts waiting = Host("m1").has("0-1-100");
+    if (waiting.facts) {
+        waiting.facts->semi_sync.source_enabled = true;
+    }
+    EXPECT_EQ(source_for(Host("m2").has("0-1-90"), {waiting}), "nobody");
+}
+
+TEST(AHostWithoutAWriter, StaysAsItIsBesideAWritableHostOrIfItWasTheLastWriter)
+{
+    EXPECT_EQ(source_for(Host("m2").has("0-1-90"), {Host("m1").has("0-1-100").open()}), "nobody");
+    EXPECT_EQ(source_for(Host("m1").has("0-1-90"), {Host("s1").has("0-1-95")}), "nobody");
+}
+
+} // namespace
+} // namespace mmm::model
