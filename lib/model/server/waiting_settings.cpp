@@ -16,6 +16,42 @@ namespace {
 constexpr std::string_view unknown_settings_word = "?unknown";
 constexpr std::string_view unreadable_settings_word = "?unreadable";
 
+std::uint64_t number_in(const ServerOptions& values, const std::string& name)
+{
+    const auto found = values.find(name);
+    return found == values.end()
+               ? 0
+               : parse_number<std::uint64_t>(shown_value(found->second)).value_or(0);
+}
+
+/// True if the server has the size that the files ask for, rounded as a restart would round it too.
+bool is_rounded_size(const SettingsSeen& seen, const std::string& name)
+{
+    constexpr std::uint64_t kib = 1024;
+    const auto wanted = number_in(seen.in_files, name);
+    const auto running = number_in(seen.variables, name);
+    // Smaller numbers are mostly counts, such as thread_cache_size, which are not rounded.
+    if (running < 32 * kib) {
+        return false;
+    }
+    if (name == "innodb_buffer_pool_size") {
+        // A pool with chunks is rounded up to whole chunks, and one without is rounded down.
+        const auto chunks =
+            number_in(seen.variables, "innodb_buffer_pool_chunk_size") *
+            std::max(number_in(seen.variables, "innodb_buffer_pool_instances"), std::uint64_t{1});
+        return running == (chunks == 0 ? wanted - wanted % (kib * kib)
+                                       : (wanted + chunks - 1) / chunks * chunks);
+    }
+    const bool is_size = (name.ends_with("_size") || name.ends_with("_packet")) &&
+                         !name.starts_with("performance_schema");
+    for (std::uint64_t block = 128; is_size && block <= 8 * kib; block *= 2) {
+        if (running == wanted - wanted % block) {
+            return true;
+        }
+    }
+    return false;
+}
+
 } // namespace
 
 std::string digest_of(std::string_view text)
@@ -46,7 +82,7 @@ WaitingSettings find_waiting_settings(const SettingsSeen& seen)
         const bool is_in_force =
             running != seen.variables.end() &&
             shown_value(running->second) == shown_value(seen.in_files.at(name));
-        if (!is_as_before && !is_in_force) {
+        if (!is_as_before && !is_in_force && !is_rounded_size(seen, name)) {
             waiting.names.push_back(name);
         }
     }

@@ -82,5 +82,31 @@ TEST(AnOption, IsFoundInAnySpellingAndKeepsItsBlanks)
     EXPECT_EQ(last_value(options, "port"), "3307");
 }
 
+TEST(ASetting, DoesNotWaitIfTheServerHasOnlyRoundedIt)
+{
+    const auto waits = [](const std::string& name,
+                          const std::string& wanted,
+                          const std::string& running,
+                          const std::string& chunk = "0") {
+        return !find_waiting_settings(
+                    {.digests_at_start = {},
+                     .in_files = {{name, wanted}},
+                     .variables = {{name, running}, {"innodb_buffer_pool_chunk_size", chunk}}})
+                    .empty();
+    };
+    // MariaDB 10.11 and MySQL 8.0 round to these values.
+    EXPECT_FALSE(waits("max_allowed_packet", "100000000", "99999744"));
+    EXPECT_FALSE(waits("join_buffer_size", "1000000", "999936"));
+    EXPECT_FALSE(waits("binlog_cache_size", "1000000", "999424"));
+    EXPECT_FALSE(waits("innodb_buffer_pool_size", "200000000", "199229440"));
+    EXPECT_FALSE(waits("innodb_buffer_pool_size", "200M", "268435456", "134217728"));
+
+    EXPECT_TRUE(waits("innodb_buffer_pool_size", "200M", "134217728", "134217728"));
+    EXPECT_TRUE(waits("innodb_buffer_pool_size", "257M", "268435456"));
+    EXPECT_TRUE(waits("innodb_log_buffer_size", "17M", "16777216"));
+    EXPECT_TRUE(waits("thread_pool_size", "130", "128"));
+    EXPECT_TRUE(waits("open_files_limit", "65600", "65536"));
+}
+
 } // namespace
 } // namespace mmm::model
