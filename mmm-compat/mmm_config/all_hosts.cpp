@@ -177,7 +177,9 @@ private:
                     name,
                     report.error().message));
             } else {
-                add_new(obstacles_, {cat(name, " was not seen: ", report.error().message)});
+                add_new(
+                    obstacles_,
+                    {formatted("could not inspect {}: {}", name, report.error().message)});
             }
         }
         std::ranges::stable_sort(machines_, {}, &Machine::turn);
@@ -218,12 +220,13 @@ private:
             text_ += machine.has_steps ? cat(join(values_of(report, "steps"), "\n"), "\n") : "";
         }
         if (values_of(report, "files").empty()) {
-            obstacles_.push_back(cat(name, " has an older mmm-ha; upgrade it, or add --this-host"));
+            obstacles_.push_back(formatted(
+                "{} runs an older version of mmm-ha; upgrade it, or add --this-host", name));
         }
         if (machine.is_stopped && plan_.has_database) {
             warnings_.push_back(formatted(
-                "warning: the server of {} is down, so only its files and its <server> settings "
-                "can be updated. "
+                "warning: the server on {} is down, so only its files and <server> settings can be "
+                "updated. "
                 "Run \"mmm_config apply\" again when it is back",
                 name));
         }
@@ -257,12 +260,10 @@ private:
     {
         const auto& [name, files, plan] = std::tie(machine.name, machine.files, machine.file_plan);
         if (files.brought.number > own_.brought.number && contains(plan.to_bring, "cluster.conf")) {
-            obstacles_.push_back(
-                cat("this host has missed a change of cluster.conf that ",
-                    name,
-                    " has; first, on ",
-                    name,
-                    ": mmm_config apply"));
+            obstacles_.push_back(formatted(
+                "{0} has a newer cluster.conf than this host; run \"mmm_config apply\" on {0} "
+                "first",
+                name));
         }
         const auto theirs = files.present.of("cluster.conf");
         if (const auto last = files.brought.of("cluster.conf");
@@ -280,13 +281,16 @@ private:
             text_ += plan_.has_database || command_.is_verbose ? cat(line, "\n") : "";
         };
         if (!plan.to_bring.empty()) {
-            add(cat(name, " gets from ", shared_directory, ": ", join(plan.to_bring, ", ")));
+            add(formatted("copy {} to {}:{}", join(plan.to_bring, ", "), name, shared_directory));
         }
         if (!plan.different.empty()) {
-            text_ += cat("  stays: ", name, " differs in ", join(plan.different, ", "), "\n");
+            text_ += formatted(
+                "  not overwritten: {} has its own version of {}\n",
+                name,
+                join(plan.different, ", "));
         }
         if (!machine.extras.empty()) {
-            add(cat(name, " also gets: ", join(machine.extras, ", ")));
+            add(formatted("also set up on {}: {}", name, join(machine.extras, ", ")));
         }
     }
 
@@ -315,24 +319,24 @@ private:
             changes_.push_back(change);
             has_work_ = true;
         };
-        const auto planned =
-            plan_.has_database && !has_cluster_
-                ? failed(
-                      {Errc::refused,
-                       "the cluster does not run on this host; type this on one of its members"})
-            : plan_.has_database ? apply(
-                                       wanted_,
-                                       for_cluster(true),
-                                       around_.host,
-                                       around_.cluster,
-                                       around_.preflight,
-                                       listener)
-                                 : make_cluster(
-                                       wanted_,
-                                       {.dry_run = true, .keeps_nodes = true},
-                                       around_.host,
-                                       around_.cluster,
-                                       listener);
+        const auto planned = plan_.has_database && !has_cluster_
+                                 ? failed(
+                                       {Errc::refused,
+                                        "the cluster is not running on this host; run this command "
+                                        "on a cluster node"})
+                             : plan_.has_database ? apply(
+                                                        wanted_,
+                                                        for_cluster(true),
+                                                        around_.host,
+                                                        around_.cluster,
+                                                        around_.preflight,
+                                                        listener)
+                                                  : make_cluster(
+                                                        wanted_,
+                                                        {.dry_run = true, .keeps_nodes = true},
+                                                        around_.host,
+                                                        around_.cluster,
+                                                        listener);
         if (!plan_.has_database) {
             listener.note("create the cluster's resources");
         }
@@ -383,8 +387,8 @@ private:
                     : formatted("applied on all hosts except {}\n", join(left_out_, ", "));
         }
         outcome.text += plan_.has_database && std::ranges::any_of(machines_, &Machine::has_steps)
-                            ? "if \"mmm_control status\" names settings that wait for a restart: "
-                              "mmm_control restart --all --pending\n"
+                            ? "if \"mmm_control status\" shows a pending restart, run: mmm_control "
+                              "restart --all --pending\n"
                             : "";
         return done ? outcome : stopped_by(done.error());
     }
@@ -393,7 +397,7 @@ private:
     {
         auto lines = split(error.message, "\n");
         lines.emplace_back(
-            "fix the cause, then type \"mmm_config apply\" again to resume from this step");
+            "fix the cause, then run \"mmm_config apply\" again to resume from this step");
         return {.messages = std::move(lines), .exit_status = exit_failed};
     }
 
@@ -417,7 +421,7 @@ private:
             }
             if (!done) {
                 return std::move(done).error().during(
-                    cat("could not bring the files to ", machine.name));
+                    formatted("could not copy the files to {}", machine.name));
             }
         }
         return {};
@@ -428,7 +432,7 @@ private:
         if (files.empty()) {
             return {};
         }
-        around_.host.tell(cat("bring ", join(files, ", "), " to ", name));
+        around_.host.tell(formatted("copy {} to {}", join(files, ", "), name));
         // The third vote keeps no copy, because the file that is replaced may have secrets.
         return is_vote(name) ? shell_.demand(
                                    name,
@@ -453,9 +457,9 @@ private:
         if (!answer || !answer->is_ok) {
             return Error{
                 Errc::tool_failed,
-                cat("\"mmm_config host\" has failed on ",
+                formatted(
+                    "\"mmm_config host\" failed on {}:\n{}",
                     machine.name,
-                    ":\n",
                     answer ? answer->text : answer.error().message)};
         }
         constexpr std::string_view prefix = "mmm_config: ";

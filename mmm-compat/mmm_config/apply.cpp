@@ -32,8 +32,7 @@ namespace mmm::config_tool {
 
 namespace {
 
-constexpr std::string_view applied =
-    "applied; \"crm_mon\" and \"mmm_control show\" report what the cluster does\n";
+constexpr std::string_view applied = "applied; check the cluster with \"mmm_control status\"\n";
 
 /// The CIB as it was read, and what the files want otherwise.
 struct Comparison {
@@ -87,14 +86,15 @@ std::vector<std::string> obstacles(
     auto found = comparison.difference.obstacles;
     found.append_range(hosts.obstacles);
     if (!status.quorate) {
-        found.emplace_back("could not apply the files: this part of the cluster has no quorum");
+        found.emplace_back(
+            "cannot apply the configuration: this part of the cluster has no quorum");
     }
     for (const auto& host : model::nodes_of(wanted.config)) {
         const bool is_node = std::ranges::any_of(
             status.nodes, [&](const auto& node) { return node.name == host.name; });
         if (!is_node && !contains(hosts.joining, host.name)) {
             found.push_back(
-                cat("could not apply the files: host \"",
+                cat("cannot apply the configuration: host \"",
                     host.name,
                     "\" is not a node of the cluster; each host must have the name of its "
                     "Pacemaker node"));
@@ -160,7 +160,7 @@ differing_data(const Wanted& wanted, const model::ClusterStatus& status, Preflig
     std::vector<std::string> reasons;
     for (const auto* lines : {&found.differences, &found.silent}) {
         for (const auto& line : *lines) {
-            reasons.push_back(cat("could not apply the files: ", line));
+            reasons.push_back(cat("cannot apply the configuration: ", line));
         }
     }
     return reasons;
@@ -270,8 +270,8 @@ struct RunningDatabase {
 
 std::string unfinished_take_over(const std::string& primary)
 {
-    return cat(
-        "the take-over of ", primary, " has not finished: no other host can be promoted yet");
+    return formatted(
+        "the takeover of {} has not finished: no other host can be promoted yet", primary);
 }
 
 std::optional<RunningDatabase> find_running_database(
@@ -328,17 +328,17 @@ Outcome take_over(
     if (const auto done = begun ? finish_take_over(means, primary) : begun; !done) {
         return refused(
             "",
-            {cat("could not take the database over: ", done.error().message),
-             "fix the cause, then type \"mmm_config apply\" again to resume from this step"});
+            {formatted("could not take over the database: {}", done.error().message),
+             "fix the cause, then run \"mmm_config apply\" again to resume from this step"});
     }
     if (const auto compared = compare_inherited_data(means, primary); !compared) {
         return failed(compared.error());
     }
     return {
         .text = formatted(
-            "{}{} is the writer, and was {}\nnext: send all clients to the cluster's addresses; "
-            "then \"mmm_control restart --all\" gives the servers their remaining settings, with "
-            "one switchover\n",
+            "{}{} is the writer, and was {}\nnext: point all clients at the cluster's virtual IPs, "
+            "then run \"mmm_control restart --all\" to activate the remaining settings (one "
+            "switchover)\n",
             applied,
             primary,
             command.has_restarted_primary ? "restarted once" : "not restarted")};
@@ -510,36 +510,36 @@ Outcome apply(
     }
     auto reasons = obstacles(wanted, *comparison, *status, hosts);
     for (const auto& line : against_watchdog) {
-        reasons.push_back(cat("could not apply the files: ", line));
+        reasons.push_back(cat("cannot apply the configuration: ", line));
     }
     if (!has_fencing(comparison->current) && !model::watchdog_of(wanted.config) &&
         !wants_lease_fencing(wanted.config, comparison->current, command.fencing_later) &&
         (!command.fencing_later || (running && !command.dry_run))) {
-        reasons.push_back(cat(
-            "could not apply the files: the cluster has no fencing device, and cannot fail over "
-            "without one; create one for each host",
-            running ? "" : ", or add --fencing-later"));
+        reasons.push_back(
+            cat("cannot apply the configuration: the cluster has no fencing device, and cannot "
+                "fail over "
+                "without one; create one for each host",
+                running ? "" : ", or add --fencing-later"));
         for (auto& example : missing_devices(wanted.config, comparison->current)) {
-            reasons.push_back(cat("for instance: ", example));
+            reasons.push_back(cat("for example: ", example));
         }
     }
     if (const auto lacking = hosts_without_accounts_for(wanted.config, hosts.joining, host);
         !lacking.empty() && !command.hosts_get_prepared) {
-        reasons.push_back(
-            cat("could not apply the files: the cluster's accounts do not work from ",
-                join(hosts.joining, " and "),
-                " yet; first, with this cluster.conf, on ",
-                join(lacking, ", "),
-                ": mmm_config host"));
+        reasons.push_back(formatted(
+            "cannot apply the configuration: {} cannot log in to the other hosts yet; first copy "
+            "this cluster.conf to {}, and run \"mmm_config host\" there",
+            join(hosts.joining, " and "),
+            join(lacking, ", ")));
     }
     if (ends_standby(wanted, *status)) {
         reasons.emplace_back(
-            "could not apply the files: they name no source, but the cluster is a "
-            "standby; keep the line \"source\", or first run: mmm_site promote");
+            "cannot apply the configuration: it has no \"source\" line, but the cluster is a "
+            "standby; put the line back, or first run: mmm_site promote");
     }
     if (running) {
         for (const auto& line : running->plan.obstacles) {
-            reasons.push_back(cat("could not apply the files: ", line));
+            reasons.push_back(cat("cannot apply the configuration: ", line));
         }
         for (const auto& line : running->plan.warnings) {
             warnings.push_back(cat("warning: ", line));
@@ -549,8 +549,8 @@ Outcome apply(
         reasons.append_range(data);
         if (waits_for_take_over(host)) {
             reasons.emplace_back(
-                "could not apply the files: this host's server was prepared for a "
-                "take-over; start the servers, and type \"mmm_config host\" again");
+                "cannot apply the configuration: this host's server was prepared for a "
+                "takeover; start the servers, and run \"mmm_config host\" again");
         }
     }
     if (!reasons.empty()) {

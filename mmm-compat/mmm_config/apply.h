@@ -34,7 +34,8 @@ struct Wanted {
     std::string shared_text = {};
 };
 
-constexpr std::string_view nothing_to_do = "the cluster is as the files say; nothing to do\n";
+constexpr std::string_view nothing_to_do =
+    "the cluster already matches the configuration; nothing to do\n";
 
 Wanted plan_of(LoadedFiles files);
 

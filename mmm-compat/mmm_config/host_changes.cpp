@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/host_changes.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/host/joining_mark.h"
 #include "lib/model/server/durability.h"
@@ -55,8 +56,8 @@ public:
             }
         }
         if (has_removed && change_.next.empty()) {
-            change_.next = "next: \"mmm_config host\" on each host, which drops the accounts of "
-                           "the host that has left\n";
+            change_.next = "next: run \"mmm_config host\" on each host to drop the accounts of the "
+                           "removed host\n";
         }
         if (has_removed && config_.hosts.size() == 2 && !model::third_vote_of(config_)) {
             change_.lines.emplace_back(
@@ -69,7 +70,7 @@ public:
 private:
     void refuse(std::string_view why)
     {
-        change_.obstacles.push_back(cat("could not apply the files: ", why));
+        change_.obstacles.push_back(cat("cannot apply the configuration: ", why));
     }
 
     [[nodiscard]] std::string parameter(std::string_view name) const
@@ -126,8 +127,10 @@ private:
     void check_replacement(const std::string& name)
     {
         if (node(name)->unclean) {
-            refuse(
-                cat(name, " is lost and not fenced yet; if it is off: pcs stonith confirm ", name));
+            refuse(formatted(
+                "{0} is unreachable and has not been fenced; if you are sure that it is powered "
+                "off, run: pcs stonith confirm {0}",
+                name));
         } else if (std::ranges::none_of(config_.hosts, [&](const model::MmmValues& host) {
                        return runs_database(host.name(), !config_.top.given("source"));
                    })) {
@@ -146,7 +149,7 @@ private:
         if (!host.online) { // pcs would ask it about the quorum, to which it adds no vote
             argv.emplace_back("--force");
         }
-        before(cat("take ", host.name, " out of the cluster"), std::move(argv));
+        before(formatted("remove {} from the cluster", host.name), std::move(argv));
         before(
             cat("remove ", host.name, " from Pacemaker's list of nodes"),
             {"crm_node", "--force", "--remove", host.name});
@@ -174,8 +177,8 @@ private:
             argv.push_back(cat("addr=", each.address));
         }
         before(
-            "log in to the hosts (each needs \"mmm_config host\" first; or, if hacluster has "
-            "another password there, \"pcs host auth\")",
+            "authenticate pcs to the hosts (each needs \"mmm_config host\" first, or \"pcs host "
+            "auth\" if its hacluster password differs)",
             std::move(argv),
             cat(config_.top.text("cluster_password"), "\n"));
     }
@@ -184,14 +187,12 @@ private:
     {
         const auto& name = host.name;
         change_.joining.push_back(name);
-        change_.lines.push_back(
-            cat("+ host ",
-                name,
-                " (",
-                host.address,
-                "): ",
-                is_replaced(name) ? "a new machine " : "",
-                "joins, with a copy of another host's data; tables of its own are set aside"));
+        change_.lines.push_back(formatted(
+            "+ host {} ({}): {}joins the cluster and gets a copy of the data; any existing tables "
+            "are moved aside",
+            name,
+            host.address,
+            is_replaced(name) ? "a new machine " : ""));
         if (is_replaced(name)) {
             check_replacement(name);
         }
@@ -201,11 +202,11 @@ private:
         }
         for (const auto& example : missing_devices(config_, cluster_.configuration)) {
             if (!fencing_later && example.ends_with(cat("=", name))) {
-                refuse(
-                    cat("no fencing device names ",
-                        name,
-                        "; create one, or add --fencing-later; for instance: ",
-                        example));
+                refuse(formatted(
+                    "no fencing device covers {}; create one, or add --fencing-later; for example: "
+                    "{}",
+                    name,
+                    example));
             }
         }
         if (node(name) == nullptr || is_kept_off(name) || is_replaced(name)) {
@@ -245,7 +246,7 @@ private:
                 .node = name});
         if (!is_kept_off(name)) {
             before(
-                cat("keep the database off ", name),
+                formatted("prevent the database from starting on {}", name),
                 {"cibadmin", "--create", "--scope", "constraints", "--xml-pipe"},
                 ban);
         }
@@ -263,7 +264,7 @@ private:
             if (has_absent_node()) {
                 argv.emplace_back("--skip-offline");
             }
-            before(cat("make ", name, " a node"), std::move(argv));
+            before(formatted("add {} to the cluster", name), std::move(argv));
         }
         before(cat("start the cluster on ", name), {"pcs", "cluster", "start", name, "--wait=120"});
         before(cat("enable the cluster on ", name), {"pcs", "cluster", "enable", name});
@@ -318,15 +319,15 @@ private:
     void remove(const model::ClusterNode& host)
     {
         const auto& name = host.name;
-        change_.lines.push_back(
-            cat("- host ",
-                name,
-                ": its server is stopped, and it leaves the cluster; its data is kept"));
+        change_.lines.push_back(formatted(
+            "- host {}: stop its server and remove it from the cluster; its data is kept", name));
         if (runs_database(name, true)) {
-            refuse(cat(name, " is the writer; first: mmm_control move_role writer HOST"));
+            refuse(formatted("{} is the writer; first run: mmm_control switchover", name));
         } else if (host.unclean) {
-            refuse(
-                cat(name, " is lost and not fenced yet; if it is off: pcs stonith confirm ", name));
+            refuse(formatted(
+                "{0} is unreachable and has not been fenced; if you are sure that it is powered "
+                "off, run: pcs stonith confirm {0}",
+                name));
         } else if (is_called(cluster_.self, name)) {
             refuse(
                 cat(name,
@@ -336,7 +337,7 @@ private:
                 cat("without ",
                     name,
                     " no replica would acknowledge commits, and with durability=lossless writes "
-                    "would wait; first add a host, or apply durability=available"));
+                    "would block; first add a host, or apply durability=available"));
         }
         if (contains(split(parameter("masters"), ", "), name)) {
             tell_of_masters();
@@ -361,7 +362,7 @@ private:
             cat("put ", name, " into standby"),
             {"crm_attribute", "--node", name, "--name", "standby", "--update", "on"});
         before(
-            cat("wait until ", name, " has stopped its server"),
+            formatted("wait for the server on {} to stop", name),
             {"crm_resource", "--wait", "--timeout=280"});
         take_out(host);
     }
@@ -377,16 +378,18 @@ private:
             std::ranges::none_of(staying, [&](const auto& each) {
                 return each.name == host.name || each.address == host.address;
             })) {
-            change_.lines.push_back(
-                cat("- the cluster's passwords and keys on ", host.name, ", if ssh reaches it"));
+            change_.lines.push_back(formatted(
+                "- delete the cluster's passwords and keys on {}, if it is reachable over ssh",
+                host.name));
             change_.leaving.push_back(host);
         }
     }
 
     void tell_of_masters()
     {
-        change_.next = "the masters have changed, so their auto_increment settings must change; "
-                       "next: \"mmm_config host\" on each host, then mmm_control restart --all\n";
+        change_.next =
+            "the masters have changed, so their auto_increment settings must change; "
+            "next: run \"mmm_config host\" on each host, then \"mmm_control restart --all\"\n";
     }
 
     const model::MmmConfig& config_;

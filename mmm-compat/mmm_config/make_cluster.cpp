@@ -189,9 +189,9 @@ std::string advice_after(const ClusterCommand& command)
         return "each host needs \"mmm_config host\" first, and TCP port 2224 open in its firewall";
     }
     return contains(command.argv, "setup")
-               ? "type \"mmm_config cluster\" again; if pcs then finds files of this attempt on a "
+               ? "run \"mmm_config cluster\" again; if pcs then finds files of this attempt on a "
                  "host, run \"pcs cluster destroy\" on that host to remove them"
-               : "fix the cause, then type \"mmm_config cluster\" again to resume from this step";
+               : "fix the cause, then run \"mmm_config cluster\" again to resume from this step";
 }
 
 } // namespace

@@ -133,7 +133,7 @@ void plan_parameter_change(const ParameterChange& seen, HostChange& change)
     const auto mark = [&](const std::string& host) {
         return cat("crm_attribute --node ", host, " --name ", attribute);
     };
-    change.lines.emplace_back("~ the servers restart one after the other, with one switchover");
+    change.lines.emplace_back("~ restart the servers one at a time, with one switchover");
     if (!has_set) {
         for (const auto& node : nodes) {
             if (model::value_of(node.attributes, attribute) == id) {

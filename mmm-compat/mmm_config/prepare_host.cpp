@@ -58,7 +58,7 @@ struct Doer {
                 undone ? "; the old passwords are still valid"
                        : cat("; the old passwords could not be set again (",
                              undone.error().message,
-                             "), so the agent may be locked out: fix the cause, and type "
+                             "), so the agent may be locked out: fix the cause, and run "
                              "\"mmm_config host\" again"))};
     }
 
@@ -191,7 +191,7 @@ foreign_changes(const HostSituation& situation, const std::vector<HostStep>& ste
 
 std::string text_of(const HostSituation& situation, const std::vector<HostStep>& steps)
 {
-    auto text = cat(situation.name, ", with ", situation.series.to_text(), ":\n");
+    auto text = formatted("{} ({}):\n", situation.name, situation.series.to_text());
     const auto old_lines = split(situation.settings, "\n");
     for (const auto& step : steps) {
         text += cat("  ", describe(step), "\n");
@@ -257,6 +257,13 @@ summary_of(const HostSituation& situation, const std::vector<HostStep>& steps, b
     return text;
 }
 
+std::string failure_of(const HostStep& step)
+{
+    const auto* const variable = std::get_if<SetVariable>(&step);
+    return variable != nullptr ? formatted("could not set {}", variable->name)
+                               : formatted("could not {}", describe(step));
+}
+
 /// A password that may be right already is set without a question.
 bool needs_a_question(const std::vector<HostStep>& steps)
 {
@@ -272,16 +279,16 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
         return cat(
             name,
             " is ready",
-            host.waits_for_apply() ? "; once all hosts are, type on one of them: mmm_config apply"
-                                   : "",
+            host.waits_for_apply()
+                ? "; when all hosts are ready, run on one of them: mmm_config apply"
+                : "",
             "\n");
     }
     if (!host.running_member.empty()) {
-        return cat(
+        return formatted(
+            "{} is ready to join the running cluster; run on {}: mmm_config apply\n",
             name,
-            " is ready to join the running cluster; type on ",
-            host.running_member,
-            ": mmm_config apply\n");
+            host.running_member);
     }
     std::vector<std::string> others;
     for (const auto& other : config.hosts) {
@@ -292,11 +299,10 @@ std::string next_step(const model::MmmConfig& config, const HostSituation& host)
     if (const auto vote = model::third_vote_of(config)) {
         others.push_back(vote->name);
     }
-    return cat(
+    return formatted(
+        "{} is ready; when {} are ready too, run on one of them: mmm_config cluster\n",
         name,
-        " is ready; once ",
-        join(others, " and "),
-        " are as well, type on one of them: mmm_config cluster\n");
+        join(others, " and "));
 }
 
 std::optional<WriteSettings>
@@ -402,7 +408,7 @@ Outcome prepare_host(
         for (const auto& step : *steps) {
             const bool is_due = std::holds_alternative<MaskUnit>(step) == after_preflight;
             if (auto done = is_due ? std::visit(doer, step) : Result<>(); !done) {
-                return std::move(done).error().during(cat("could not ", describe(step)));
+                return std::move(done).error().during(failure_of(step));
             }
         }
         return {};

@@ -195,10 +195,10 @@ Outcome prepare_third_vote(
         }
     }
     return {
-        .text =
-            cat(wish.yes ? text : "",
-                vote.name,
-                " is ready; once the hosts are as well, type on one of them: mmm_config cluster\n"),
+        .text = cat(
+            wish.yes ? text : "",
+            vote.name,
+            " is ready; when the hosts are ready too, run on one of them: mmm_config cluster\n"),
         .messages = firewall_warnings(config, host, MachineKind::third_vote)};
 }
 

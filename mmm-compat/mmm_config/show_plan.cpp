@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_config/show_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/base/text.h"
 #include "lib/base/whole_file.h"
@@ -42,9 +43,10 @@ gather_reports(const Wanted& wanted, const ShowPlan& command, ThisHost& host, Pr
         if (!report && report.error().code == Errc::unreachable) {
             report = Error{
                 Errc::unreachable,
-                cat(report.error().message,
-                    "; without ssh, type \"mmm_config plan --this-host >FILE\" on it, and "
-                    "\"mmm_config plan FILE...\" here")};
+                formatted(
+                    "{}; without ssh, run \"mmm_config plan --this-host >FILE\" on that host, then "
+                    "\"mmm_config plan FILE...\" here",
+                    report.error().message)};
         }
         reports.insert_or_assign(name, std::move(report));
     }
@@ -58,14 +60,15 @@ work_by_reports(const Wanted& wanted, const ShowPlan& command, const Surrounding
     const auto reports = gather_reports(wanted, command, around.host, around.preflight);
     RETURN_IF_ERROR(reports);
     WorkLeft work{plan_all(wanted.config, *reports)};
-    work.text =
-        cat(work.plan.text,
-            work.plan.has_database ? "the cluster has the database already; see mmm_config diff\n"
-                                   : "");
+    work.text = cat(
+        work.plan.text,
+        work.plan.has_database ? "the cluster already manages the database; see mmm_config diff\n"
+                               : "");
     work.obstacles = work.plan.obstacles;
     for (const auto& [name, report] : *reports) {
         if (!report && !work.plan.is_take_over) {
-            work.obstacles.push_back(cat(name, " was not seen: ", report.error().message));
+            work.obstacles.push_back(
+                formatted("could not inspect {}: {}", name, report.error().message));
         }
     }
     for (const auto& line : work.plan.warnings) {

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/cib_description.h"
@@ -78,14 +79,14 @@ public:
             RETURN_IF_ERROR(compare_rivals(settings, plan));
         }
         for (const auto& name : running) {
-            host_.tell(cat("give the server of ", name, " the cluster's settings and replication"));
+            host_.tell(formatted("configure settings and replication on {}", name));
             const auto& host = *std::ranges::find(hosts, name, &SurveyedHost::name);
             if (auto done = adapt_server(wanted_.config, settings, hosts, host, primary_); !done) {
                 return std::move(done).error().during(name);
             }
         }
         RETURN_IF_ERROR(note_data(hosts, plan));
-        host_.tell("give the running servers to the cluster");
+        host_.tell("put the running servers under cluster control");
         return put(description_in_take_over(wanted_.description, primary_, false));
     }
 
@@ -93,7 +94,7 @@ public:
     {
         const auto roles = wait_for_reports();
         RETURN_IF_ERROR(roles);
-        host_.tell("take the servers away from systemd");
+        host_.tell("stop systemd from managing the servers");
         std::vector<std::string> running;
         for (const auto& host : roles->hosts) {
             if (!host.standby) {
@@ -101,11 +102,11 @@ public:
             }
         }
         RETURN_IF_ERROR(ask_hosts(take_over_host, running));
-        host_.tell("give the addresses to the cluster");
+        host_.tell("put the virtual IPs under cluster control");
         RETURN_IF_ERROR(put(description_in_take_over(wanted_.description, primary_, true)));
         RETURN_IF_ERROR(finish_host_changes());
         RETURN_IF_ERROR(wait_for_replica());
-        host_.tell("let the writer move");
+        host_.tell("enable failover");
         RETURN_IF_ERROR(put(wanted_.description, true));
         return cluster_.wait_until_settled();
     }
@@ -115,8 +116,8 @@ public:
         auto doubted = read_doubted_hosts();
         if (doubted && !doubted->empty()) {
             host_.tell(
-                "compare the replicas' data with the writer's, beside the writes; until then "
-                "there is no safe failover");
+                "compare the replicas' data with the writer's (writes continue; failover is not "
+                "safe until this finishes)");
             doubted->insert(doubted->begin(), {"mmm_control", "compare"});
             // It fails at a difference too. What it has recorded for each host decides.
             if (const auto compared = host_.run_to_its_end(*doubted); !compared) {
@@ -130,12 +131,12 @@ public:
         }
         return Error{
             Errc::refused,
-            cat("the cluster has the database, and ",
+            formatted(
+                "the cluster now manages the database and {0} accepts writes, but the data on {1} "
+                "could not be confirmed to match {0}; list the differences with \"mmm_control "
+                "compare\", or replace a host's data with \"mmm_clone HOST\"",
                 primary_,
-                " takes writes, but the data of ",
-                join(*doubted, " and "),
-                " was not found equal to its data; mmm_control compare lists the rows, and "
-                "mmm_clone HOST replaces a host's data")};
+                join(*doubted, " and "))};
     }
 
 private:
@@ -399,7 +400,7 @@ survey_hosts(const Wanted& wanted, const model::ClusterStatus& status, Preflight
             server = Error{
                 server.error().code,
                 cat(server.error().message,
-                    "; check that its server runs, and type \"mmm_config host\" there")};
+                    "; check that its server is running, and run \"mmm_config host\" there")};
         }
         hosts.push_back({name, std::move(server), node != nullptr && node->standby});
     }

@@ -45,7 +45,7 @@ void check_inheritance(
     for (const auto& [cache, size] : caches_that_fit(caches, memory)) {
         add_line(
             formatted(
-                "  {} has only {} of memory, so there {}: {} -> {}",
+                "  {} has only {} of memory, so it gets a smaller {}: {} -> {}",
                 name,
                 model::size_text(memory),
                 cache,
@@ -84,10 +84,12 @@ SurveyedHost add_host(const std::string& name, const Result<SurveyAnswers>& repo
     if (!values_of(*report, "stopped").empty()) {
         add_line(
             says(report, "unprepared")
-                ? "  further steps are known once its server runs"
-                : cat(name, ":\n  its server does not run, so its steps are not known yet"),
+                ? "  the remaining steps can be planned once the server is running"
+                : formatted(
+                      "{}:\n  the server is not running, so nothing can be planned for it yet",
+                      name),
             plan);
-        return {name, Error{Errc::unreachable, "its server does not run; start it"}};
+        return {name, Error{Errc::unreachable, "the server is not running; start it"}};
     }
     for (const auto& line : values_of(*report, "refusal")) {
         plan.obstacles.push_back(cat(name, ": ", line));
@@ -138,8 +140,10 @@ void check_copies(
             return !obstacle_to_copy(reports, from, to).empty();
         };
         if (!sources.empty() && std::ranges::all_of(sources, is_barred)) {
-            plan.obstacles.push_back(
-                cat(to, " cannot get its copy: ", obstacle_to_copy(reports, sources.front(), to)));
+            plan.obstacles.push_back(formatted(
+                "cannot copy the data to {}: {}",
+                to,
+                obstacle_to_copy(reports, sources.front(), to)));
         }
     }
 }

@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/early_flush.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/tools/model/control/restart_plan.h"
 
 namespace mmm::control {
@@ -26,14 +27,14 @@ Result<> wait_for_flush(
         if (headway.is_made(*counts)) {
             patience = Deadline::after(limits.flush);
         } else if (patience.passed()) {
-            cluster.tell_progress(
-                cat(host, ": ", counts->dirty, " changed pages are left for the shutdown"));
+            cluster.tell_progress(formatted(
+                "{}: leaving {} dirty pages for the shutdown to flush", host, counts->dirty));
             break;
         }
         if (silence.passed()) {
             silence = Deadline::after(between_flush_lines);
             cluster.tell_progress(
-                cat(host, ": waiting: ", counts->dirty, " changed pages are left"));
+                formatted("{}: still flushing, {} dirty pages left", host, counts->dirty));
         }
     }
     return {};
@@ -49,10 +50,10 @@ void flush_before_stop(
 {
     auto& cluster = context.cluster;
     const auto tell_failure = [&](const Error& error) {
-        cluster.tell_progress(
-            cat(host,
-                ": its shutdown may be slow, because its changed pages were not written: ",
-                error.message));
+        cluster.tell_progress(formatted(
+            "{}: could not flush dirty pages, so the shutdown may be slow: {}",
+            host,
+            error.message));
     };
     const auto pool = context.servers.open_pool(roles, host, limits.read);
     const auto counts = pool ? (*pool)->count() : pool.error();
@@ -66,7 +67,7 @@ void flush_before_stop(
     auto done = (*pool)->hurry_writing();
     if (done) {
         cluster.tell_progress(
-            cat(host, ": writing ", counts->dirty, " changed pages, while it is still in service"));
+            formatted("{}: flushing {} dirty pages before the shutdown", host, counts->dirty));
         done = wait_for_flush(cluster, limits, **pool, host);
     }
     const auto restored = (*pool)->put_back();

@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/config/history_file.h"
 #include "lib/model/stored/stored_state.h"
@@ -15,7 +16,8 @@ namespace mmm::control {
 
 namespace {
 
-constexpr std::string_view nothing_recorded = "No writer move has been recorded on this node.";
+constexpr std::string_view nothing_recorded =
+    "No switchover or failover has been recorded on this node.";
 
 /// The database resource that is meant; empty when none has a history here.
 Result<std::string> choose_resource(
@@ -61,7 +63,8 @@ void add_latest_events(
                 model::EventEntry{
                     *each.completed * 1000,
                     each.node,
-                    each.success ? "an operator confirmed that it is off" : "its fencing failed"});
+                    each.success ? "an operator confirmed that this host is down"
+                                 : "could not be fenced"});
         }
     }
     for (const auto& [host, lines] :
@@ -100,9 +103,9 @@ Reply history(
             model::incident_of(*entries, parse_number<std::uint64_t>(number).value_or(0));
         if (incident.empty()) {
             return Reply{
-                cat("ERROR: This node has recorded no move ",
-                    number,
-                    ". Next: mmm_control history"),
+                formatted(
+                    "ERROR: There is no entry {} in this node's history. Next: mmm_control history",
+                    number),
                 1};
         }
         return Reply{

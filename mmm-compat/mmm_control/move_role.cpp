@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/move_role.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/following/worker_watch.h"
 #include "lib/model/stored/stored_state.h"
@@ -251,17 +252,17 @@ private:
                     return Reply{std::move(*sentence)};
                 }
                 if (!std::exchange(has_told, true)) {
-                    cluster_.tell_progress(cat("waiting for the promotion score of ", host));
+                    cluster_.tell_progress(
+                        formatted("waiting for {} to report its promotion score", host));
                 }
             } else if (*is_settled) {
                 return std::get<MovePlan>(std::move(decision));
             } else if (deadline.passed()) {
-                return Reply{
-                    cat("ERROR: Can't move role '",
-                        role,
-                        "' to host '",
-                        host,
-                        "': the cluster is busy with other changes. Please, wait some time.")};
+                return Reply{formatted(
+                    "ERROR: Can't move role '{}' to host '{}': the cluster is busy with other "
+                    "changes. Try again in a moment.",
+                    role,
+                    host)};
             }
             if (cluster_.interrupted() != 0) {
                 return interrupted_reply(cluster_);
@@ -377,7 +378,8 @@ private:
                 }
                 const auto seconds =
                     std::chrono::duration_cast<std::chrono::seconds>(limits_.move).count();
-                return {State::failed, cat("not done within ", seconds, " s: ", progress.reason)};
+                return {
+                    State::failed, formatted("timed out after {} s: {}", seconds, progress.reason)};
             }
             cluster_.pause(limits_.poll);
         }

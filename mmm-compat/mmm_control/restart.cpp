@@ -55,7 +55,12 @@ public:
         }
         choose_hosts();
         if (const auto possible = check_all(); !possible) {
-            return failure(cat(possible.error().message, ". Nothing was changed"));
+            return Reply{
+                formatted(
+                    "ERROR: Can't restart {}, so nothing was changed: {}.",
+                    host_,
+                    possible.error().message),
+                exit_status(cluster_)};
         }
         for (const auto& name : left_) {
             host_ = name;
@@ -155,8 +160,10 @@ private:
             const auto mark = model::standing_mark(scene(), each);
             if (mark && mark->phase == RestartPhase::done) {
                 skipped_.push_back(each.name);
-                cluster_.tell_progress(
-                    cat(each.name, ": was restarted at ", local_time_and_zone(mark->at)));
+                cluster_.tell_progress(formatted(
+                    "{}: skipped, already restarted at {}",
+                    each.name,
+                    local_time_and_zone(mark->at)));
             } else if (
                 !command_.only_pending || mark ||
                 !model::waiting_on(look_.cluster, look_.roles, each).empty()) {
@@ -235,9 +242,12 @@ private:
             model::attribute_name("variables", look_.roles.database), soon());
         const auto kept = model::ReportedSettings::parse(model::value_of(reports, host_)).in_force;
         if (!running) {
-            tell(cat("what SET GLOBAL has changed there is unknown: ", running.error().message));
+            tell(formatted(
+                "could not check for values changed with SET GLOBAL: {}", running.error().message));
         } else if (const auto lines = model::set_at_run_time(*running, kept); !lines.empty()) {
-            tell(cat("the restart keeps these only if my.cnf has them: ", join(lines, ", ")));
+            tell(formatted(
+                "these SET GLOBAL values will be lost unless they are also in my.cnf: {}",
+                join(lines, ", ")));
         }
     }
 
@@ -256,12 +266,12 @@ private:
     Result<> restart_host()
     {
         if (cluster_.interrupted() != 0) {
-            return not_restarted("interrupted before its turn");
+            return not_restarted("interrupted before the restart began");
         }
         if (phase() != RestartPhase::starting) {
             RETURN_IF_ERROR(stop());
             if (command_.pause) {
-                tell(cat("is stopped. Press Enter to start the server again"));
+                tell("the server is stopped. Press Enter to start it");
                 is_paused_ = !context_.wait_for_operator();
             }
             if (is_paused_) {
@@ -289,21 +299,21 @@ private:
         RETURN_IF_ERROR(write("standby", ""));
         RETURN_IF_ERROR(mark(std::nullopt));
         return not_restarted(
-            "interrupted; the node was taken out of standby, so its server will run again");
+            "interrupted; the node was taken out of standby, so the server will start again");
     }
 
     std::string missing_stop()
     {
         if (!model::is_shutting_down(host().progress)) {
             if (!model::is_stopped(scene(), host_)) {
-                return "its server has not stopped";
+                return "the server has not stopped yet";
             }
             const auto progress = model::HostProgress::parse(latest("progress", ""));
             if (!progress || !model::is_shutting_down(*progress)) {
                 return {};
             }
         }
-        return "its server is still shutting down";
+        return "the server is still shutting down";
     }
 
     /// A report reaches the cluster's status later than the attribute daemons, and perhaps later
@@ -326,14 +336,14 @@ private:
         }
         flush_before_stop(context_, limits_, look_.roles, host_);
         if (cluster_.interrupted() != 0) {
-            return not_restarted("interrupted before its server was stopped");
+            return not_restarted("interrupted before the server was stopped");
         }
         RETURN_IF_ERROR(check_memory());
         // Noted first and then looked at again: of two such commands one sees the other.
         auto free = mark(RestartPhase::stopping);
         free = free ? refresh_between_steps() : free;
         if (free && host().promoted) {
-            free = not_restarted("it has become the writer meanwhile");
+            free = not_restarted("it has just become the writer");
         } else if (auto obstacle = obstacle_to_restart(); free && obstacle) {
             free = not_restarted(std::move(*obstacle));
         }
@@ -341,7 +351,7 @@ private:
             static_cast<void>(mark(std::nullopt)); // one that stays is told by `why`
             return free;
         }
-        tell("stopping its server");
+        tell("stopping the server");
         const auto who = cluster_.requester();
         cluster_.log(formatted("{}@{} restarted {}", who.user, who.node, host_));
         return write("standby", "on");
@@ -352,7 +362,7 @@ private:
     {
         const auto successor = model::successor_for_restart(scene(), host());
         RETURN_IF_ERROR(successor);
-        tell(cat("moving the writer to ", *successor));
+        tell(formatted("switching over to {}", *successor));
         const auto role =
             std::ranges::find_if(look_.roles.roles, &model::ClusterRole::follows_promoted)->name;
         const auto reply = move_role_to(line_.cluster, context_, limits_, role, *successor);
@@ -363,22 +373,18 @@ private:
         const auto* moved = look_.roles.find_role(role); // the configuration may have lost it
         if (host().promoted || moved == nullptr || !moved->is_on(*successor)) {
             cluster_.tell_progress(reply.output);
-            return not_restarted(
-                cat("the writer was not moved to '",
-                    *successor,
-                    "'. Next: mmm_control plan move_role ",
-                    role,
-                    " ",
-                    *successor));
+            return not_restarted(formatted(
+                "the switchover to {0} failed. Next: mmm_control plan move_role {1} {0}",
+                *successor,
+                role));
         }
-        return cluster_.interrupted() == 0
-                   ? Result<>()
-                   : not_restarted("interrupted after the move of the writer");
+        return cluster_.interrupted() == 0 ? Result<>()
+                                           : not_restarted("interrupted after the switchover");
     }
 
     Result<> start()
     {
-        tell("starting its server");
+        tell("starting the server");
         // A start that has failed keeps the server away until somebody has the cluster forget it.
         auto done = refresh_between_steps();
         done =
@@ -398,7 +404,7 @@ private:
                     ". Next: mmm_control why ",
                     host_));
         }
-        tell(scene().lacks_writer() ? "runs again" : "is ONLINE and has caught up");
+        tell(scene().lacks_writer() ? "the server is running again" : "back ONLINE and caught up");
         done = mark(RestartPhase::done);
         RETURN_IF_ERROR(done);
         return refresh_between_steps();
@@ -524,9 +530,10 @@ private:
         const auto progress =
             restarted_.empty() && skipped_.empty()
                 ? ""
-                : cat(" Run the same command again to continue with: ", join(left_, ", "), ".");
+                : formatted(" Run the same command again to continue with {}.", join(left_, ", "));
         return Reply{
-            cat("ERROR: Can't restart '", host_, "': ", why, ".", progress), exit_status(cluster_)};
+            formatted("ERROR: Can't restart {}: {}.{}", host_, why, progress),
+            exit_status(cluster_)};
     }
 
     Reply success()
@@ -544,23 +551,22 @@ private:
         }
         if (is_paused_) {
             return Reply{
-                cat("PAUSED: '",
+                formatted(
+                    "PAUSED: {} is stopped{}. Next: mmm_control {}",
                     host_,
-                    "' stays stopped",
-                    stop_remark_.empty() ? "" : cat(", and reports: ", stop_remark_),
-                    ". Next: mmm_control ",
+                    stop_remark_.empty() ? "" : formatted(" ({})", stop_remark_),
                     is_of_all() ? line_.line : cat("restart ", host_)),
                 exit_status(cluster_)};
         }
         auto all = skipped_;
         all.append_range(restarted_);
         if (all.empty()) {
-            return Reply{"OK: No setting waits for a restart."};
+            return Reply{"OK: No host needs a restart."};
         }
         return Reply{
-            cat("OK: Restarted ",
-                join(all, ", "),
-                writer.empty() ? "." : cat(". The writer is on '", writer, "'."))};
+            writer.empty()
+                ? formatted("OK: Restarted {}.", join(all, ", "))
+                : formatted("OK: Restarted {}. {} is the writer.", join(all, ", "), writer)};
     }
 
     const CommandLine& line_;

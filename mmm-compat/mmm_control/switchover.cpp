@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/switchover.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/model/history/move_history.h"
 #include "lib/model/stored/stored_state.h"
@@ -30,6 +31,22 @@ std::optional<model::MoveEntry> told_move(
     return move != nullptr ? std::optional(*move) : std::nullopt;
 }
 
+/// move_role refuses these hosts too, but in MySQL-MMM's words. Empty for any other host.
+std::string refusal_of(const model::Host& host)
+{
+    if (host.mode != model::HostMode::master) {
+        return formatted(
+            "ERROR: Can't switch over to {}: it is a slave, and only a master can be the writer.",
+            host.name);
+    }
+    return host.state == model::HostState::online
+               ? ""
+               : formatted(
+                     "ERROR: Can't switch over to {0}: it is {1}. Next: mmm_control why {0}",
+                     host.name,
+                     to_text(host.state));
+}
+
 } // namespace
 
 Reply switchover(const CommandLine& line, const CommandContext& context, const Limits& limits)
@@ -54,6 +71,10 @@ Reply switchover(const CommandLine& line, const CommandContext& context, const L
     std::optional<std::int64_t> pause_ms = 0;
     Reply reply;
     if (host != from) {
+        const auto* target = roles.find_host(host);
+        if (const auto refusal = target == nullptr ? "" : refusal_of(*target); !refusal.empty()) {
+            return Reply{refusal};
+        }
         const auto before = told_move(context.cluster, limits, roles.database, host);
         auto move = line;
         move.command->arguments = {role->name, host};
@@ -78,14 +99,15 @@ Reply switchover(const CommandLine& line, const CommandContext& context, const L
                                      {"interruption_ms", pause_ms}})
                            .compact();
     } else if (host == from) {
-        reply.output = cat("OK: ", host, " is the writer already.");
+        reply.output = formatted("OK: {} is already the writer.", host);
     } else {
         reply.output =
-            cat("OK: ",
-                host,
-                " is the writer. ",
-                pause_ms ? cat("Writes paused for ", *pause_ms, " ms.")
-                         : "Its first commit was not seen yet. Next: mmm_control status");
+            pause_ms
+                ? formatted("OK: {} is now the writer. Writes paused for {} ms.", host, *pause_ms)
+                : formatted(
+                      "OK: {} is now the writer, but has not confirmed a commit yet. Next: "
+                      "mmm_control status",
+                      host);
     }
     return reply;
 }

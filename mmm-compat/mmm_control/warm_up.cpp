@@ -3,6 +3,7 @@
 #include "mmm-compat/mmm_control/warm_up.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/tools/model/control/warm_plan.h"
 
 #include <utility>
@@ -48,11 +49,11 @@ public:
             side->pool.reset(); // which ends the host's work
         }
         if (!done && cluster_.interrupted() == 0) {
-            cluster_.tell_progress(
-                cat(next_.name,
-                    has_begun_to_load_ ? " was not fully warmed" : " was not warmed",
-                    ", so its first requests may be slow: ",
-                    done.error().message));
+            cluster_.tell_progress(formatted(
+                "{} was not {}warmed up, so its first queries may be slow: {}",
+                next_.name,
+                has_begun_to_load_ ? "fully " : "",
+                done.error().message));
         }
         return true;
     }
@@ -91,12 +92,10 @@ private:
 
     Result<> pass_pages_on()
     {
-        cluster_.tell_progress(
-            cat("warming ",
-                next_.name,
-                " with the pages that ",
-                writer_.name,
-                " uses (clients can still write)"));
+        cluster_.tell_progress(formatted(
+            "warming up the buffer pool of {} from {} (clients can still write)",
+            next_.name,
+            writer_.name));
         for (auto* side : {&writer_, &next_}) {
             RETURN_IF_ERROR(on(*side, side->pool->order_warming()));
             side->is_ordered = true;
@@ -118,15 +117,12 @@ private:
                 cat(writer_.name, " uses no pages of a tablespace that both servers have")};
         }
         RETURN_IF_ERROR(ask(next_, {.kind = WarmMessage::Kind::load, .runs = plan_.runs}));
-        cluster_.tell_progress(
-            cat(next_.name,
-                " is warmed: it has read ",
-                pages_read_,
-                " pages, and has ",
-                plan_.covered_percent,
-                "% of those that ",
-                writer_.name,
-                " has listed"));
+        cluster_.tell_progress(formatted(
+            "{} is warmed up: {} pages read, {}% of the hot pages of {} are cached",
+            next_.name,
+            pages_read_,
+            plan_.covered_percent,
+            writer_.name));
         return {};
     }
 
@@ -171,14 +167,8 @@ private:
         pages_read_ = now->read - next_.at_first.read;
         if (has_begun_to_load_ && silence_.passed()) {
             silence_ = Deadline::after(between_warming_lines);
-            cluster_.tell_progress(
-                cat("warming ",
-                    next_.name,
-                    ": it has read ",
-                    pages_read_,
-                    " of up to ",
-                    plan_.pages,
-                    " pages"));
+            cluster_.tell_progress(formatted(
+                "warming up {}: {} of up to {} pages read", next_.name, pages_read_, plan_.pages));
         }
         return {};
     }

@@ -58,7 +58,7 @@ def move_writer(site, writes, former):
     """An emulated cluster stays busy for longer than the command waits."""
     other = site.other_master(former)
     command = f"mmm_control move_role writer {other.name}"
-    wait_until(lambda: said if "Please, wait some time" in (said := site.type(other, command)) else None, 240, "an idle cluster", 5)
+    wait_until(lambda: said if "Try again" in (said := site.type(other, command)) else None, 240, "an idle cluster", 5)
     expect_move(site, writes, former, "planned")
 
 

@@ -87,7 +87,7 @@ class Site:
         try:
             return self.type(machine, command)
         except LabError as error:
-            if tries == 1 or f'type "{command}" again' not in str(error):
+            if tries == 1 or f'run "{command}" again' not in str(error):
                 raise
             print(f"    {error}", flush=True)
             return self.type_again_if_told(machine, command, tries - 1)

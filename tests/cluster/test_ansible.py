@@ -142,11 +142,11 @@ class APrimaryInUse(Playbook, RunningSite):
         self.variables["mmm_ha_make_cluster"] = False
         early = self.start_writes(ADDRESSES["M1"])
         self.sql("slave1", "STOP SLAVE")
-        with self.assertRaisesRegex(AssertionError, "the replication of slave1 does not run"):
+        with self.assertRaisesRegex(AssertionError, "replication on slave1 is not running"):
             self.play("--check")
         self.sql("slave1", "START SLAVE")
         self.play()
-        self.assertIn("M1 takes the writes, and stays the writer", self.log)
+        self.assertIn("M1 is the primary and remains the writer", self.log)
         self.assertEqual(self.play_without_effect(), [])
         self.assert_undisturbed(early)
         RunningSite.lose_the_writer(self, early, self.start_writes(WRITER_IP))

@@ -71,7 +71,7 @@ systemctl enable mariadb.socket
             self.run_on(node, "sh", "-c", "mmm_config host --yes 2>/dev/null || test $? = 1")
         for node in ("M2", "slave1"):
             told = self.assert_tells(node, "lacks data of M1 (shop); ")
-            self.assertNotRegex(told, "make the accounts|restart|disable")
+            self.assertNotRegex(told, "create the missing accounts|restart|disable")
         self.make_cluster()
         self.assert_tells("M1", "has data that is missing on M2 and slave1 (shop); ",
                           command=("mmm_config", "apply", "--yes"))

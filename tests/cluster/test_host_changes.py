@@ -28,14 +28,14 @@ class AThirdMaster(ChoreTest):
         self.start_pcsd()
         self.control("M1", "move_role", "writer", "M3")
         self.describe(without_host(whole, "M3", "192.168.0.74"))
-        with self.assertRaisesRegex(LabError, "M3 is the writer; first: mmm_control move_role"):
+        with self.assertRaisesRegex(LabError, "M3 is the writer; first run: mmm_control switchover"):
             self.run_on("M1", "mmm_config", "apply", "--yes")
         self.control("M1", "move_role", "writer", "M1")
         self.wait_until_whole()
         before = self.server_starts()
         with self.writes(30) as run:
             began = time.time()
-            self.kill_apply_at("wait until M3 has stopped")
+            self.kill_apply_at("wait for the server on M3 to stop")
             self.say(self.run_on("M1", "mmm_config", "apply", "--yes", within=300))
             self.nodes = NODES
             self.assertEqual(list(self.hosts()), list(NODES))

@@ -39,7 +39,7 @@ class InPlace(RunningSite):
         self.type_steps(documents.sections(page)["In place"])
         self.wait_until_whole()
         self.assertEqual(self.run_on("M1", "mmm_config", "diff").splitlines()[-1],
-                         "the cluster is as the files say; nothing to do")
+                         "the cluster already matches the configuration; nothing to do")
         self.say(f"restarts and switchover: longest wait {self.late.interruption(self.late.acknowledged()[0]):.0f} ms")
         self.lose_the_writer(self.early, self.late)
 
@@ -182,14 +182,14 @@ class AnInterruptedTakeOver(RunningSite):
         for node in ("slave1", "M1"):
             self.shell(node, "systemctl restart mariadb")  # what a reboot does to the server
             self.assert_it_works(run)
-        for step in ("give the server of M2", "give the server of slave1", "give the server of M1",
-                     "give the running servers", "take the servers away"):
+        for step in ("configure settings and replication on M2", "configure settings and replication on slave1",
+                     "configure settings and replication on M1", "put the running servers", "stop systemd from"):
             self.interrupt_at(step)
             self.assert_it_works(run)
         self.assertIn("take-over of the running database has not finished", self.told("M2", "mmm_control", "why")[1])
         self.reboot("M1")
         self.assert_it_works(run)
-        for step in ("give the addresses", "let the writer move"):
+        for step in ("put the virtual IPs", "enable failover"):
             self.interrupt_at(step)
             self.assert_it_works(run)
         self.told("M1", *APPLY)

@@ -26,7 +26,7 @@ RICH = """
     prefer slave1
 </role>
 """
-NOTHING = "the cluster is as the files say; nothing to do\n"
+NOTHING = "the cluster already matches the configuration; nothing to do\n"
 
 
 class TheFilesOfTwoMastersAndASlave(ClusterTest):

@@ -161,7 +161,7 @@ class Passwords(Described):
         give_ssh(self, *self.nodes)
         self.wait("mysqld=slave1:up")
         self.wait_for("the finding", lambda: "cluster.conf is out of date on slave1" in self.status(), 90)
-        self.assertIn("this host has missed a change", self.apply("slave1")[1])
+        self.assertIn("has a newer cluster.conf than this host", self.apply("slave1")[1])
         self.assert_applies()
         self.wait_for("a failover to be possible", lambda: "would work now" in self.status(), 120)
         self.assert_ends_well()
@@ -194,7 +194,7 @@ class Hosts(Described):
         self.start_pcsd()
         whole = self.run_on("M1", "cat", DESCRIPTION)
         self.put("M1", DESCRIPTION, without_host(whole, "slave2", "192.168.0.74"))
-        self.assert_applies(killed_at="wait until slave2 has stopped")
+        self.assert_applies(killed_at="wait for the server on slave2 to stop")
         self.assertNotIn("slave2", self.show())
         self.assertEqual(self.sql("M2", f"SELECT User FROM mysql.user WHERE Host = '{SLAVE2}'"), "")
 
@@ -209,7 +209,7 @@ class Hosts(Described):
         self.assert_applies(killed_at="start the cluster on M2")
         self.run_on("M2", "sh", "-ec", "test -s /etc/mmm-ha/backup.cnf; systemctl is-enabled mmm-archive-logs.timer")
         self.assert_ends_well()
-        self.assertIn("M2 is the writer", self.control("M1", "switchover", "M2"))
+        self.assertIn("M2 is now the writer", self.control("M1", "switchover", "M2"))
 
 
 @pytest.mark.long

@@ -47,7 +47,7 @@ class Restarts(ChoreTest):
                 self.wait(f"node={other}:standby")
                 command.signal("KILL")
             self.assertIn(f"{other}: its restart has begun and is not finished", self.why())
-            self.assertIn(f"the restart of '{other}' is not finished", self.control("M1", "restart", "slave1"))
+            self.assertIn(f"an earlier restart of {other} has not finished", self.control("M1", "restart", "slave1"))
             told = self.told_as_json(writer, "restart", "--all")
             self.wait_for_writes(run, time.time())
             self.say(f"{run.interruption(began):.0f} ms without writes")
@@ -68,7 +68,7 @@ class Restarts(ChoreTest):
                 self.put("slave1", SITE + "x.cnf", "[mysqld]\nno_such_option = 1\n", "644")
                 command.enter()
                 told = command.end()[1]
-            self.assertRegex(told, "ERROR: Can't restart 'slave1': the host is not back in service: .*no_such_option")
+            self.assertRegex(told, "ERROR: Can't restart slave1: the host is not back in service: .*no_such_option")
             self.run_on("slave1", "rm", SITE + "x.cnf")
             self.assertIn("OK: Restarted slave1.", self.control("M2", "restart", "slave1"))
         self.assertEqual([node for node, start in self.server_starts().items() if start != before[node]], ["slave1"])
@@ -88,7 +88,8 @@ class Restarts(ChoreTest):
                 command.until("slave1: is stopped")
                 command.signal("TERM")
                 status, told = command.end()
-            self.assertEqual((status, told.splitlines()[-1]), (143, "PAUSED: 'slave1' stays stopped. Next: mmm_control restart slave1"))
+            self.assertEqual((status, told.splitlines()[-1]),
+                             (143, "PAUSED: slave1 is stopped. Next: mmm_control restart slave1"))
             self.wait("mysqld=slave1:down")
             self.assertIn("OK: Restarted slave1.", self.control("M1", "restart", "slave1"))
         self.assert_nothing_left()

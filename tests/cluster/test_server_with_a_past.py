@@ -58,7 +58,7 @@ class AClusterMadeByHand(ChoreTest):
         self.run_on("M1", "corosync-cfgtool", "-R")
         for node in self.nodes:
             told = self.run_on(node, "sh", "-c", "mmm_config host --yes 2>&1", within=300)
-            self.assertIn("set the password of the user hacluster", told)
+            self.assertIn("set the password of hacluster", told)
             self.assertNotIn("lease=", told)
         self.describe(without_host(whole, "slave2", re.search(r"<host slave2>\s+ip\s+(\S+)", whole)[1]))
         self.run_on("M1", "mmm_config", "apply", "--yes", within=300)
@@ -67,7 +67,7 @@ class AClusterMadeByHand(ChoreTest):
 
         self.describe(whole)
         told = self.run_on("slave2", "mmm_config", "host", "--yes", within=300)
-        self.assertIn("slave2 is ready to join the running cluster; type on M1: mmm_config apply", told)
+        self.assertIn("slave2 is ready to join the running cluster; run on M1: mmm_config apply", told)
         self.assertNotIn("mmm_config cluster", told)
 
 

@@ -91,8 +91,8 @@ class Why(MovesOnAServer):
             self.assertIn("has had a transaction with changes open for",
                           self.control("plan", "move_role", "writer", other).split("move_role would refuse, because:")[1])
             told = self.control("move_role", "writer", other)
-            self.assertRegex(told, f"^ERROR: Can't move role 'writer' to host '{other}': on {writer} session \\d+ of root "
-                             "has had a transaction with changes open for \\d+ s: .*Nothing was changed")
+            self.assertRegex(told, f"^ERROR: Can't move role 'writer' to host '{other}': on {writer}, session "
+                             "\\d+ of root has had a transaction with changes open for \\d+ s: .*Nothing was changed")
             self.wait_for_writes(run, began)
             self.assertLess(run.interruption(began), patient(500))
             self.assert_one_writer(writer)
@@ -112,7 +112,7 @@ class Why(MovesOnAServer):
 
     def test_a_switchover_tells_its_pause_and_a_crash_its_story(self):
         writer, other = self.masters()
-        self.assertRegex(self.control("switchover"), rf"^OK: {other} is the writer. Writes paused for \d+ ms.$")
+        self.assertRegex(self.control("switchover"), rf"^OK: {other} is now the writer. Writes paused for \d+ ms.$")
         self.assertRegex(self.run_on(writer, "sh", "-c", "mmm_control switchover slave1; echo $?"), r"(?s)^ERROR.*\n1$")
         self.wait("settled")
         self.lab("mysqld", other, "kill")
@@ -123,7 +123,7 @@ class Why(MovesOnAServer):
             number = json.loads(self.control("history", "--json", "--last", "1"))["moves"][0]["number"]
             return self.control("history", str(number))
         self.wait_for(story, lambda: re.search(
-            rf"(?s){other}: found that its server had ended.*{writer}: became the writer \(failover.*"
+            rf"(?s){other}: found that its server had ended.*{writer}: took over from {other} in a failover.*"
             rf"{other}: replicates from {writer}", story()))
 
     def test_without_writer_or_quorum_it_says_why(self):
@@ -146,7 +146,7 @@ class Why(MovesOnAServer):
         self.wait_for("the override in the history", lambda: "override: accepted by root on" in self.control("history"))
         number = json.loads(self.control("history", "--json", "--last", "1"))["moves"][0]["number"]
         self.assertRegex(self.control("history", str(number)),
-                         rf"(?s){other}: could not promote: .*root accepts on .*{other}: became the writer")
+                         rf"(?s){other}: could not promote: .*root accepts on .*{other}: took over from {writer}")
         lab("power", "slave1", "off")
         line = self.assert_says("cluster: this part of the cluster has no quorum (1 of 3 nodes are online; missing: ", node=other)
         self.assertRegex(line, rf"missing: ({writer}, slave1|slave1, {writer})\), so it starts and promotes nothing")

@@ -113,7 +113,7 @@ def restart(hands: Hands, step: Step) -> Remedy:
     def repeat() -> None:
         if given.result() and _attribute(hands, step, "standby") == "on":
             hands.insist(hands.console(step), command)
-    return Remedy(finish=repeat, command=given, refusal="Nothing was changed")
+    return Remedy(finish=repeat, command=given, refusal="othing was changed")  # its own words, or the switchover's
 
 
 def clone(hands: Hands, step: Step) -> Remedy:

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Which entries of the history belong to one move.
+#include "lib/base/format.h"
 #include "lib/model/history/move_history.h"
 
 #include <algorithm>
@@ -87,9 +88,12 @@ incident_of(const std::vector<HistoryEntry>& entries, std::uint64_t number)
             beginning_of_move(move) + outage->detection_ms + outage->fencing_ms, move.time_ms);
         const auto noticed_ms = fenced_ms - outage->fencing_ms;
         told.emplace_back(
-            EventEntry{noticed_ms - outage->detection_ms, move.from, "fell silent", true});
+            EventEntry{noticed_ms - outage->detection_ms, move.from, "stopped responding", true});
         told.emplace_back(
-            EventEntry{noticed_ms, move.to, "saw " + move.from + " drop out of the cluster"});
+            EventEntry{
+                noticed_ms,
+                move.to,
+                formatted("detected that {} had left the cluster", move.from)});
         told.emplace_back(EventEntry{fenced_ms, move.from, "was fenced"});
     }
     told.emplace_back(move);

@@ -3,6 +3,7 @@
 // The history for people and for programs.
 #include "lib/base/cat.h"
 #include "lib/base/foreign_text.h"
+#include "lib/base/format.h"
 #include "lib/base/json.h"
 #include "lib/model/history/move_history.h"
 
@@ -62,15 +63,13 @@ std::string describe(const LossEntry& loss, std::string (*local_time)(std::int64
 
 std::string describe(const RebuildEntry& rebuild, std::string (*local_time)(std::int64_t))
 {
-    return cat(
+    return formatted(
+        "{}  {} was rebuilt automatically from {}: {}{}",
         local_time(rebuild.time_ms / 1000),
-        "  the cluster rebuilt ",
         rebuild.host,
-        " from ",
         rebuild.from,
-        ": ",
         rebuild.cause,
-        rebuild.kept.empty() ? "" : cat("; its old data stays in ", rebuild.kept));
+        rebuild.kept.empty() ? "" : formatted("; its old data is kept in {}", rebuild.kept));
 }
 
 std::string describe(const EventEntry& event, std::string (*local_time)(std::int64_t))
@@ -93,24 +92,21 @@ std::string details(const MoveEntry& move)
 {
     std::string text;
     if (const auto& outage = move.outage) {
-        text +=
-            cat(indent,
-                outage->total_ms(),
-                " ms since ",
-                move.from,
-                " fell silent: detection ",
-                outage->detection_ms,
-                ", fencing ",
-                outage->fencing_ms,
-                ", promotion ",
-                outage->promotion_ms,
-                "\n");
+        text += formatted(
+            "{}{} stopped responding, and writes resumed {} ms later (detection {} ms, fencing {} "
+            "ms, promotion {} ms)\n",
+            indent,
+            move.from,
+            outage->total_ms(),
+            outage->detection_ms,
+            outage->fencing_ms,
+            outage->promotion_ms);
     }
     if (!move.closed_at.empty()) {
-        text += cat(indent, "old writer became read-only at ", move.closed_at, "\n");
+        text += formatted("{}old writer became read-only at position {}\n", indent, move.closed_at);
     }
     if (!move.opened_at.empty()) {
-        text += cat(indent, "new writer became writable at ", move.opened_at, "\n");
+        text += formatted("{}new writer became writable at position {}\n", indent, move.opened_at);
     }
     for (const auto& line : move.possible_loss) {
         text += cat(indent, "possible loss: ", line, "\n");
@@ -124,22 +120,46 @@ std::string details(const MoveEntry& move)
     return text;
 }
 
+std::string promotion_in_words(const MoveEntry& move)
+{
+    if (move.kind == MoveKind::first || move.from.empty()) {
+        return "became the writer";
+    }
+    if (move.from == move.to) {
+        return "became the writer again";
+    }
+    return move.kind == MoveKind::planned
+               ? formatted("took over from {} in a switchover", move.from)
+               : formatted("took over from {} in a failover", move.from);
+}
+
+std::string pause_in_words(const MoveEntry& move)
+{
+    if (move.interruption_ms) {
+        return formatted("{} ms without writes, ", *move.interruption_ms);
+    }
+    return move.kind == MoveKind::first ? "" : "downtime unknown, ";
+}
+
+std::string_view loss_in_words(const MoveEntry& move)
+{
+    if (!move.possible_loss.empty()) {
+        return "transactions may have been lost";
+    }
+    return move.overrides.empty() ? "nothing lost" : "an operator accepted the risk of data loss";
+}
+
 std::string describe(const MoveEntry& move, std::string (*local_time)(std::int64_t))
 {
-    auto text =
-        cat(local_time(move.time_ms / 1000),
-            "  ",
-            move.to,
-            ": became the writer (",
-            to_text(move.kind),
-            move.who.empty() ? "" : ", by ",
-            move.who,
-            "); interruption ",
-            duration(move.interruption_ms),
-            ", loss ",
-            loss_of(move),
-            "\n",
-            details(move));
+    auto text = formatted(
+        "{}  {}: {}{}; {}{}\n{}",
+        local_time(move.time_ms / 1000),
+        move.to,
+        promotion_in_words(move),
+        move.who.empty() ? "" : formatted(" (requested by: {})", move.who),
+        pause_in_words(move),
+        loss_in_words(move),
+        details(move));
     text.pop_back();
     return text;
 }
@@ -243,7 +263,7 @@ std::string render_history(
             // A host that was away for several moves hears only of the last one.
             const auto cause =
                 loss.term != 0 && above <= loss.term
-                    ? cat(" (after move ", loss.term + 1, ", which this host has missed)")
+                    ? formatted(" (after entry {}, which this node did not record)", loss.term + 1)
                     : "";
             text += cat(indent, describe(loss, local_time), cause, "\n");
         }

@@ -42,7 +42,7 @@ constexpr auto setting_effects = std::to_array<SettingEffect>({
     {"auto_increment_increment",
      "generated keys leave gaps, and a column's range is used up sooner"},
     {"auto_increment_offset", "generated keys get other values"},
-    {"server_id", "whatever knows the server by its id sees a new one"},
+    {"server_id", "tools that identify the server by its id will see a new server"},
     {"max_binlog_size", "the binary log has files of another size"},
     {"log_slave_updates", "the binary log also gets the changes that the server replicates"},
     {"log_replica_updates", "the binary log also gets the changes that the server replicates"},

@@ -12,6 +12,7 @@
 #include "lib/model/server/shown_value.h"
 #include "lib/tools/setup/inherited_settings.h"
 #include "lib/tools/setup/installation.h"
+#include "lib/tools/setup/running_server.h"
 #include "lib/tools/setup/server_places.h"
 #include "lib/tools/setup/settings_files.h"
 #include "lib/tools/setup/site_settings.h"
@@ -95,11 +96,11 @@ objection_to(const DescribedSetting& setting, const HostSituation& situation, bo
 {
     const bool moves_files = !config::data_homes({{setting.name, "/elsewhere"}}, "/data").empty();
     if (!setting.is_in_force && (is_fixed_by_data(setting.name) || moves_files)) {
-        return "a server with this data would not start with another value";
+        return "the server would not start on its existing data with a different value";
     }
     if (situation.origins.contains(setting.variable) &&
         situation.origins.at(setting.variable) == "persisted" && !setting.is_in_force) {
-        return cat("SET PERSIST overrides it; first: RESET PERSIST ", setting.variable);
+        return cat("SET PERSIST overrides it; first run: RESET PERSIST ", setting.variable);
     }
     const model::ServerVariables all(
         situation.server.variables.begin(), situation.server.variables.end());
@@ -156,6 +157,26 @@ std::string lack_for(
                      size_of_caches(variables) >> 20U,
                      situation.name,
                      memory >> 20U);
+}
+
+/// The server's program accepts any time zone, because it does not read the zone tables. Empty if
+/// the setting is fine.
+std::string
+unknown_time_zone(const DescribedSetting& setting, ThisHost& host, const ServerLogin& root)
+{
+    if (setting.variable != "time_zone") {
+        return {};
+    }
+    const auto is_unknown = ask_values(
+        host,
+        root,
+        formatted(
+            "SELECT CONVERT_TZ('2020-01-01', '+00:00', {}) IS NULL",
+            model::sql_string(setting.value)));
+    return contains(is_unknown.value_or({}), "1")
+               ? "the server does not know this time zone; check the spelling, load the time zone "
+                 "tables (mysql_tzinfo_to_sql), or use an offset such as +00:00"
+               : "";
 }
 
 /// Has the server's program read the settings, from its standard input because every user can see a
@@ -258,26 +279,28 @@ std::vector<std::string> options_set_apart(const model::MmmConfig& config)
 }
 
 Result<> try_described_settings(
-    const model::MmmConfig& config, const HostSituation& situation, ThisHost& host)
+    const model::MmmConfig& config,
+    const HostSituation& situation,
+    ThisHost& host,
+    const ServerLogin& root)
 {
     const auto settings = settings_described(config, situation);
     const auto refusal = [&](const DescribedSetting& setting, std::string_view why) {
         return Error{
             Errc::refused,
-            cat("the server cannot have ",
+            formatted(
+                "cannot set {} = {}{}: {}. Nothing was changed",
                 setting.option,
-                " = ",
                 setting.is_secret() ? "(secret)" : model::shown(setting.entry.value),
                 setting.entry.place.to_text(),
-                ": ",
-                why,
-                ". Nothing was changed")};
+                why)};
     };
     const bool is_master = config.host(situation.name)->text("mode") == "master";
     std::vector<std::string> refusals;
     for (const auto& each : settings | std::views::filter(&DescribedSetting::is_new)) {
         auto why = objection_to(each, situation, is_master);
         why = why.empty() ? lack_for(each, settings, situation, host) : why;
+        why = why.empty() ? unknown_time_zone(each, host, root) : why;
         if (!why.empty()) {
             refusals.push_back(refusal(each, why).message);
         }
@@ -302,9 +325,11 @@ Result<> try_described_settings(
         if (each.variable.empty() || try_with_program(host, program, situation.series, tried)) {
             return refusal(
                 each,
-                cat(situation.series.to_text(),
-                    each.variable.empty() ? " has no such option, or none with that value"
-                                          : " does not take that value"));
+                each.variable.empty()
+                    ? formatted(
+                          "{} does not know this option, or rejects the value",
+                          situation.series.to_text())
+                    : formatted("{} rejects this value", situation.series.to_text()));
         }
         // Without option files the program knows no plugin's variables. SET GLOBAL will tell.
         tried.pop_back();
@@ -331,9 +356,30 @@ variables_to_set(const model::MmmConfig& config, const HostSituation& situation)
              is_number || is_digit ? number : model::sql_string(each.value),
              each.is_secret(),
              each.running_value,
-             each.value});
+             each.value,
+             contains(situation.static_variables, each.variable)});
     }
     return steps;
+}
+
+std::vector<std::string> ask_static_variables(
+    const model::MmmConfig& config,
+    const HostSituation& situation,
+    ThisHost& host,
+    const ServerLogin& root)
+{
+    constexpr unsigned read_only_variable = 1238;
+    std::vector<std::string> names;
+    for (const auto& step : variables_to_set(config, situation)) {
+        // MySQL has no list of its static variables. A server checks all assignments before it
+        // makes one, and the second is always invalid, so this statement only yields an error.
+        const auto answer = ask_rows(
+            host, root, formatted("SET GLOBAL {} = 1e0, GLOBAL max_connections = ''", step.name));
+        if (!answer && answer.error().number == read_only_variable) {
+            names.push_back(step.name);
+        }
+    }
+    return names;
 }
 
 std::string
@@ -346,7 +392,7 @@ settings_without_variable(const model::MmmConfig& config, const HostSituation& s
             values.push_back(each.entry.value);
             const bool is_shown = !each.is_secret() || each.name.contains("plugin_load");
             text += formatted(
-                "  after a restart: {} = {}\n",
+                "  {} = {} (needs a restart)\n",
                 each.name,
                 is_shown ? model::shown(join(values, ", ")) : "(secret)");
         }

@@ -18,10 +18,20 @@ std::vector<std::string> described_lines(const model::MmmConfig& config, const s
 /// The options that cluster.conf gives to single hosts, so that they may differ. Pure.
 std::vector<std::string> options_set_apart(const model::MmmConfig& config);
 
-/// Has the server's program read the new settings, without any file of the running server. Errors:
-/// refused, with the file, the line and the cause.
+/// Validates the new settings with the server's program and the running server, and changes
+/// nothing. Errors: refused, with the file, the line and the cause.
 Result<> try_described_settings(
-    const model::MmmConfig& config, const HostSituation& situation, ThisHost& host);
+    const model::MmmConfig& config,
+    const HostSituation& situation,
+    ThisHost& host,
+    const ServerLogin& root);
+
+/// Returns those of variables_to_set() that only a restart can change. Changes nothing.
+std::vector<std::string> ask_static_variables(
+    const model::MmmConfig& config,
+    const HostSituation& situation,
+    ThisHost& host,
+    const ServerLogin& root);
 
 /// Has the server's program say which values the option files give it. Empty if that fails.
 model::ServerOptions ask_meaning_of_options(

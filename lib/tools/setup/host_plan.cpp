@@ -123,11 +123,12 @@ Result<std::optional<HostStep>> step_for_accounts(
     if (!situation.taken_users.empty()) {
         return Error{
             Errc::refused,
-            cat("the server knows ",
-                join(situation.taken_users, " and "),
-                " with another password than cluster.conf has, and whoever uses that password "
-                "would be locked out. Nothing was changed. On all hosts, give cluster.conf that "
-                "password, or another agent_user or replication_user")};
+            formatted(
+                "the server already has an account {} whose password differs from cluster.conf, "
+                "and changing it would lock out whoever uses it. Nothing was changed. On all "
+                "hosts, put the existing password into cluster.conf, or choose another agent_user "
+                "or replication_user",
+                join(situation.taken_users, " and "))};
     }
     std::vector<WantedAccount> wanted;
     auto grants = model::privilege_statements(situation.series, names);
@@ -176,12 +177,15 @@ void add_monitoring_account(
         const auto grants =
             model::grant_statements(model::monitor_privileges(situation.series), names);
         steps.emplace_back(
-            MakeAccounts{{account.user}, plan_account_change(situation.series, wanted, grants)});
+            MakeAccounts{
+                {account.user},
+                plan_account_change(situation.series, wanted, grants),
+                std::ranges::all_of(wanted, &WantedAccount::exists)});
     }
     if (situation.monitor_file != file) {
         steps.emplace_back(
             MachineStep{
-                cat("write the monitoring's password into ", monitor_path),
+                formatted("write the monitoring password to {}", monitor_path),
                 replacing_file(monitor_path, "640", "haclient"),
                 file});
     }
@@ -213,12 +217,12 @@ Result<bool> skips_name_resolve(const model::MmmConfig& config, const HostSituat
     accounts.resize(std::min(count, shown));
     return Error{
         Errc::refused,
-        cat("with skip_name_resolve these accounts could not log in any more: ",
+        formatted(
+            "skip_name_resolve would lock out these accounts: {}{}. Nothing was changed. Add a "
+            "line at the top of cluster.conf on all hosts: \"skip_name_resolve off\" to keep them "
+            "working, or \"skip_name_resolve on\" if you do not need them",
             join(accounts, ", "),
-            count > shown ? cat(" and ", count - shown, " more") : "",
-            ". Nothing was changed. To keep the accounts, add the line \"skip_name_resolve off\" "
-            "at the top of cluster.conf "
-            "on all hosts; to do without them, \"skip_name_resolve on\"")};
+            count > shown ? formatted(" and {} more", count - shown) : "")};
 }
 
 /// A number that somebody has given to the server stays; a new server has 1, or 0.
@@ -339,13 +343,12 @@ void add_changes_of_running_server(
                 {cat("SET GLOBAL server_id = ", place.server_id, ";\n")}});
     }
     if (auto statements = gtid_statements(server, place); !statements.empty()) {
-        steps.emplace_back(
-            ChangeRunningServer{"switch GTIDs on, without a restart", std::move(statements)});
+        steps.emplace_back(ChangeRunningServer{"enable GTIDs (online)", std::move(statements)});
     }
     const auto plugins = semi_sync_statements(server, loads_new_semi_sync(situation.series, place));
     if (!plugins.empty() && situation.can_load_semi_sync) {
         steps.emplace_back(
-            ChangeRunningServer{"load the plugins of semi-synchronous replication", {plugins}});
+            ChangeRunningServer{"load the semi-sync replication plugins", {plugins}});
     }
 }
 
@@ -449,12 +452,12 @@ struct Description {
     std::string operator()(const MakeAccounts& step) const
     {
         if (step.do_exist) {
-            return formatted("change the passwords of {}", join(step.users, " and "));
+            return step.users.size() == 1
+                       ? formatted("change the password of {}", step.users.front())
+                       : formatted("change the passwords of {}", join(step.users, " and "));
         }
-        return cat(
-            step.users.size() == 1 ? "make the account " : "make the accounts ",
-            join(step.users, " and "),
-            ", without binary logging");
+        return formatted(
+            "create the missing accounts for {} (not replicated)", join(step.users, " and "));
     }
 
     std::string operator()(const DropAccounts& step) const
@@ -474,10 +477,8 @@ struct Description {
 
     std::string operator()(const GrantPrivileges& step) const
     {
-        return cat(
-            "grant ",
-            join(step.users, " and "),
-            " the privileges they lack, without binary logging");
+        return formatted(
+            "grant the missing privileges to {} (not replicated)", join(step.users, " and "));
     }
 
     std::string operator()(const ChangeRunningServer& step) const { return step.what; }
@@ -487,67 +488,71 @@ struct Description {
         const auto shown = [](const std::string& value) {
             return value.empty() ? "\"\"" : model::shown(value);
         };
-        return step.is_secret
-                   ? formatted("set {}: (secret)", step.name)
-                   : formatted(
-                         "set {}: {} -> {}", step.name, shown(step.before), shown(step.after));
+        const std::string_view when = step.needs_restart ? "needs a restart" : "online";
+        return step.is_secret ? formatted("{}: new secret value ({})", step.name, when)
+                              : formatted(
+                                    "{}: {} -> {} ({})",
+                                    step.name,
+                                    shown(step.before),
+                                    shown(step.after),
+                                    when);
     }
 
     std::string operator()(const LoadClone&) const
     {
-        return "load the plugin clone, which mmm_clone and mmm_backup need";
+        return "load the clone plugin, which mmm_clone and mmm_backup need";
     }
 
     std::string operator()(const LetLogExpire&) const
     {
-        return "let the binary log expire from now on, though nobody replicates from this slave";
+        return "allow binary logs to expire on this slave, even though it has no replicas";
     }
 
     std::string operator()(const WriteSettings& step) const
     {
-        return cat(
-            "write the server's settings into ",
+        return formatted(
+            "write the server settings to {}{}{}",
             step.path,
             split_settings(step.text).for_server.empty()
                 ? ""
-                : cat(", and those that may be secrets into ", secret_settings_path),
+                : formatted(", and any secrets to {}", secret_settings_path),
             step.restarted_by_cluster
-                ? "; those that cannot be set now take effect after mmm_control restart"
+                ? "; settings that cannot change online take effect after mmm_control restart"
                 : "");
     }
 
     std::string operator()(const WritePasswords& step) const
     {
-        return cat("write the accounts' passwords into ", step.path, ", for root only");
+        return formatted("write the passwords to {} (readable only by root)", step.path);
     }
 
     std::string operator()(const RestartServer& step) const
     {
-        return step.reason.empty()
-                   ? cat("restart ", step.unit, ", so that the settings take effect")
-                   : cat("restart ",
-                         step.unit,
-                         " once, because ",
-                         step.reason,
-                         "; its clients are cut off meanwhile, and it keeps its role");
+        return step.reason.empty() ? formatted("restart {} to activate the settings", step.unit)
+                                   : formatted(
+                                         "restart {} once, because {}; this disconnects its "
+                                         "clients, but does not change its role",
+                                         step.unit,
+                                         step.reason);
     }
 
     std::string operator()(const TellReplica&) const
     {
-        return "make replication log in with the new password";
+        return "reconnect replication with the new password";
     }
 
     std::string operator()(const DisableUnits& step) const
     {
-        return cat("leave the server's start to the cluster: disable ", join(step.units, " "));
+        return formatted(
+            "disable {}, because the cluster starts the server from now on", join(step.units, " "));
     }
 
     std::string operator()(const MaskUnit& step) const
     {
-        return cat(
-            "mask ",
-            step.unit,
-            " if the setup check passes, so that systemctl starts no server outside the cluster");
+        return formatted(
+            "mask {} if the setup check passes, so that systemctl cannot start the server outside "
+            "the cluster",
+            step.unit);
     }
 
     std::string operator()(const MachineStep& step) const { return step.what; }
@@ -559,7 +564,7 @@ struct Description {
 
     std::string operator()(const SetClusterPassword&) const
     {
-        return "set the password of the user hacluster, with which pcs logs in to this host";
+        return "set the password of hacluster, the user that pcs logs in as";
     }
 };
 
@@ -623,13 +628,11 @@ std::string warning_of_endless_log(const HostSituation& situation)
         has_chosen_limit_of_log(situation)) {
         return {};
     }
-    return cat(
-        "warning: ",
-        situation.name,
-        ": the binary logs never expire, and will fill the disk. Set expire_logs_days in my.cnf, "
-        "to "
-        "more days than a replica or the archive of logs may be away; or to 0, if you purge the "
-        "logs yourself");
+    return formatted(
+        "warning: {}: the binary logs never expire, and will fill the disk. Set expire_logs_days "
+        "in my.cnf to cover the longest outage of a replica or of log archiving, or to 0 if you "
+        "purge the logs yourself",
+        situation.name);
 }
 
 Result<std::vector<HostStep>>

@@ -90,6 +90,7 @@ struct HostSituation {
     model::ServerOptions values_after_start = {};
     model::ServerOptions meaning_of_described = {}; ///< ask_meaning_of_described()
     bool exposes_secret = false;                    ///< every user can read a secret of `settings`
+    std::vector<std::string> static_variables = {}; ///< ask_static_variables()
 
     /// The server keeps its role and its unit until "mmm_config apply".
     [[nodiscard]] bool waits_for_apply() const { return is_in_use && !unit.empty(); }
@@ -129,6 +130,7 @@ struct SetVariable {
     bool is_secret = false;
     std::string before = {}; ///< for the operator
     std::string after = {};
+    bool needs_restart = false;
 };
 
 struct LoadClone {

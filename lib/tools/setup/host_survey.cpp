@@ -382,7 +382,12 @@ private:
         }
     }
 
-    Result<> try_settings() { return try_described_settings(config_, situation_, host_); }
+    Result<> try_settings()
+    {
+        RETURN_IF_ERROR(try_described_settings(config_, situation_, host_, found_.root));
+        situation_.static_variables = ask_static_variables(config_, situation_, host_, found_.root);
+        return {};
+    }
 
     Result<> find_origins()
     {

@@ -4,7 +4,6 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/format.h"
-#include "lib/base/ip_address.h"
 #include "lib/base/random_word.h"
 #include "lib/base/text.h"
 #include "lib/db/cluster_authority.h"
@@ -14,7 +13,6 @@
 #include "lib/tools/setup/take_over_plan.h"
 
 #include <algorithm>
-#include <cctype>
 
 namespace mmm::config_tool {
 
@@ -80,17 +78,6 @@ std::string reload_statement(const ServerWithTls& server)
         return "FLUSH LOCAL SSL;\n";
     }
     return server.variables.contains("tls_ciphersuites") ? "ALTER INSTANCE RELOAD TLS;\n" : "";
-}
-
-/// A name goes into OpenSSL's list of names, where a comma or a colon would have a meaning.
-bool is_certificate_name(const std::string& name)
-{
-    const auto plain = std::string_view(name).substr(name.starts_with("*.") ? 2 : 0);
-    return net::parse_ip_address(name) || (!plain.empty() && !plain.ends_with('.') &&
-                                           std::ranges::all_of(plain, [](unsigned char letter) {
-                                               return std::isalnum(letter) != 0 || letter == '-' ||
-                                                      letter == '.' || letter == '_';
-                                           }));
 }
 
 class CertificatePlanner {
@@ -246,16 +233,6 @@ plan_certificates(const model::MmmConfig& config, const ServerWithTls& server, T
                 " has fewer than ",
                 shortest_secret,
                 " characters, and could be guessed; take a word of \"openssl rand -hex 16\"")};
-    }
-    for (const auto& name : config.top.list("tls_names")) {
-        if (!is_certificate_name(name)) {
-            return Error{
-                Errc::bad_parameter,
-                formatted(
-                    "tls_names{} has \"{}\", which is neither a DNS name nor an IP address",
-                    config.top.place("tls_names").to_text(),
-                    model::shown(name))};
-        }
     }
     return CertificatePlanner(config, server, host).plan();
 }

@@ -3,6 +3,7 @@
 #include "lib/tools/setup/take_over_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/server/data_directory.h"
 #include "lib/model/server/durability.h"
@@ -116,10 +117,10 @@ private:
     {
         for (const auto& host : hosts_) {
             if (!host.server && !host.is_in_standby) {
-                refuse(
+                refuse(formatted(
+                    "could not inspect {}, so the current primary cannot be identified: {}",
                     host.name,
-                    " was not seen, so it is unknown which server takes the writes: ",
-                    host.server.error().message);
+                    host.server.error().message));
             }
         }
     }
@@ -149,13 +150,14 @@ private:
         prefer(found, [](const SurveyedHost& host) { return !host.is_in_standby; });
         if (found.empty() || (found.size() > 1 && do_any_replicate)) {
             refuse(
-                "it is not clear which server takes the writes",
+                "cannot tell which server is the primary",
                 found.empty()
                     ? ", because each replicates from another"
                     : cat(": ",
                           names_of(found),
                           is_writable(*found.front()) ? " are writable" : " are read-only"),
-                "; leave only that one writable, and type SET GLOBAL read_only = 1 on the others");
+                "; leave only the primary writable, and run SET GLOBAL read_only = 1 on the "
+                "others");
             return nullptr;
         }
         auto first = found;
@@ -172,16 +174,16 @@ private:
     {
         const auto& server = *host.server;
         if (!plan_.rivals.empty()) {
-            tell(
-                "no server replicates, so any of them may have the newest data: ",
+            tell(formatted(
+                "no server replicates, so any of them may have the newest data: {} must first be "
+                "verified to match {}",
                 join(plan_.rivals, " and "),
-                " must first be found equal to ",
-                host.name);
+                host.name));
         }
         tell(
-            host.name,
-            server.facts.read_only ? " has the data, and becomes the writer"
-                                   : " takes the writes, and stays the writer");
+            server.facts.read_only
+                ? formatted("{} has the data and becomes the writer", host.name)
+                : formatted("{} is the primary and remains the writer", host.name));
         if (!is_master(host)) {
             refuse(host.name, " is the primary, but a slave in cluster.conf; make it a master");
         }
@@ -212,7 +214,7 @@ private:
         }
         if (server.is_on("rpl_semi_sync_master_enabled") ||
             server.is_on("rpl_semi_sync_source_enabled")) {
-            tell("  the cluster replaces its settings of semi-synchronous replication");
+            tell("  the cluster replaces its semi-sync settings");
         }
         check_preparation(host, false);
     }
@@ -283,16 +285,14 @@ private:
                 host.name,
                 " replicates from ",
                 link.source_host,
-                ", which is no host of cluster.conf; add that server, or make the cluster its "
+                ", which is not in cluster.conf; add that server, or make the cluster its "
                 "standby (mmm_config new --source), or end the link (STOP SLAVE; RESET SLAVE ALL)");
         } else if (!link.running()) {
-            refuse(
-                "the replication of ",
+            refuse(formatted(
+                "replication on {} is not running ({}); repair and start it{}",
                 host.name,
-                " does not run (",
-                model::broken_link(link).value_or("it is stopped, or does not reach its source"),
-                "); repair and start it",
-                host.name == plan_.primary ? "" : cat(", ", way_to_leave_out(host)));
+                model::broken_link(link).value_or("it is stopped, or cannot reach its source"),
+                host.name == plan_.primary ? "" : cat(", ", way_to_leave_out(host))));
         }
     }
 
@@ -351,7 +351,7 @@ private:
             own.beyond(theirs.executed),
             "), and would be quarantined; if nobody needs them, ",
             facts.family == model::ServerFamily::mariadb
-                ? cat("type RESET MASTER on ", host.name)
+                ? formatted("run RESET MASTER on {}", host.name)
                 : cat("commit empty transactions with these GTIDs on ", primary.name),
             ", ",
             way_to_leave_out(host));
@@ -365,16 +365,12 @@ private:
         const auto primarys = model::series_of_version(theirs);
         if (is_used(host) ? model::can_follow(series, primarys) != model::CanFollow::yes
                           : series != primarys) {
-            refuse(
+            refuse(formatted(
+                "{0} runs version {1}, but {2} runs {3}; install the same major version as on {2}",
                 host.name,
-                " has the version ",
                 version,
-                ", and ",
                 primary.name,
-                " has ",
-                theirs,
-                "; give it the major version of ",
-                primary.name);
+                theirs));
         }
     }
 
@@ -388,7 +384,7 @@ private:
                 host.name,
                 " and ",
                 primary.name,
-                " load the semi-sync plugins under different names; type \"mmm_config host\" on ",
+                " load the semi-sync plugins under different names; run \"mmm_config host\" on ",
                 host.name,
                 " again, or load the same plugins on both");
         }
@@ -428,10 +424,14 @@ private:
                 const bool needs_copy = contains(plan_.empty_hosts, host.name);
                 (needs_copy ? plan_.obstacles : plan_.warnings)
                     .push_back(
-                        cat(host.name,
-                            needs_copy ? " cannot get its copy: "
-                                       : " could not be cloned or restored: ",
-                            model::why_no_copy(outside, datadir)));
+                        needs_copy ? formatted(
+                                         "cannot copy the data to {}: {}",
+                                         host.name,
+                                         model::why_no_copy(outside, datadir))
+                                   : formatted(
+                                         "{} could not be cloned or restored: {}",
+                                         host.name,
+                                         model::why_no_copy(outside, datadir)));
             }
         }
     }
@@ -512,13 +512,12 @@ private:
                 });
             });
             if (std::ssize(host.server->readers) > own && !others.empty()) {
-                plan_.warnings.push_back(
-                    cat(join(others, " and "),
-                        " replicates from ",
-                        host.name,
-                        ", and is no host of cluster.conf: it goes on, gets rows in place of "
-                        "statements, and does not follow a move of the writer unless it replicates "
-                        "by GTID from the writer's address; switch semi-sync off on it"));
+                plan_.warnings.push_back(formatted(
+                    "{} replicates from {}, but is not in cluster.conf. It will keep replicating, "
+                    "in row format, but will follow a new writer only if it replicates by GTID "
+                    "from the writer VIP. Turn semi-sync off on it",
+                    join(others, " and "),
+                    host.name));
             }
         }
     }

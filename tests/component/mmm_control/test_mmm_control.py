@@ -285,7 +285,7 @@ class Moving(MmmControlTest):
     def test_waits_no_longer_than_told(self):
         began = time.monotonic()
         self.check("move_role writer M1",
-                   "ERROR: Role 'writer' could not be moved to 'M1': not done within 1 s: mysql "
+                   "ERROR: Role 'writer' could not be moved to 'M1': timed out after 1 s: mysql "
                    "is not promoted on that host. It is still on 'M2'.\n", 0, self.unwarmed, MMM_MOVE_TIMEOUT="1")
         self.assertLess(time.monotonic() - began, patient(20))
         self.assertIn("--lifetime=PT61S", self.calls("crm_resource")[0])
@@ -411,7 +411,8 @@ class Explaining(MmmControlTest):
 
     def test_tells_the_history_without_a_cluster(self):
         self.install("crm_mon", DISCONNECTED)
-        self.check("history", "No writer move has been recorded on this node.\n", MMM_HISTORY_DIRECTORY=self.folder)
+        self.check("history", "No switchover or failover has been recorded on this node.\n",
+                   MMM_HISTORY_DIRECTORY=self.folder)
         self.write("mysql-mysql.history",
                    "move number=1 time=1763719200000 kind=first who=cluster to=M1\n"
                    "verse of=a%20later%20version\n"
@@ -422,8 +423,8 @@ class Explaining(MmmControlTest):
                    "No  When                       Writer    Kind     Interruption  Loss      By\n"
                    "1   2025/11/21 10:00:00 +0000  - -> M1   first    -             none      cluster\n"
                    "2   2025/11/21 10:01:40 +0000  M1 -> M2  planned  212 ms        possible  root by mmm_control on M2\n"
-                   "    old writer became read-only at 0-1-5\n"
-                   "    new writer became writable at 0-1-5\n"
+                   "    old writer became read-only at position 0-1-5\n"
+                   "    new writer became writable at position 0-1-5\n"
                    "    possible loss: one line\n\n", MMM_HISTORY_DIRECTORY=self.folder)
         told = json.loads(self.run_it("history", "--json", "--last", "1", MMM_HISTORY_DIRECTORY=self.folder).stdout)
         self.assertEqual([(move["number"], move["opened_at"]) for move in told["moves"]], [(2, "0-1-5")])

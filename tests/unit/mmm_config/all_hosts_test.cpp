@@ -175,7 +175,9 @@ TEST(ThePlanOfANewHost, NamesWhatALaterStepWouldRefuse)
     EXPECT_EQ(obstacles(good, good), "");
     EXPECT_EQ(obstacles(good, good, "no such address"), "slave1: no such address");
     EXPECT_THAT(obstacles(without_tool, good), HasSubstr("M1: install mariadb-backup"));
-    EXPECT_THAT(obstacles(good, without_tool), HasSubstr("its copy: install mariadb-backup"));
+    EXPECT_THAT(
+        obstacles(good, without_tool),
+        HasSubstr("cannot copy the data to slave1: install mariadb-backup"));
     EXPECT_THAT(obstacles(good, small), HasSubstr("are free"));
     EXPECT_THAT(obstacles(good, older), HasSubstr("10.5"));
 }

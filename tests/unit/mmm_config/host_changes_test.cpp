@@ -66,7 +66,7 @@ TEST_F(AChangedDescription, AddsAHostThatRunsNothingBeforeItHasData)
             HasSubstr("mmm-joining"),
             HasSubstr("cibadmin --delete")));
     EXPECT_THAT(commands(plan().after), Contains("mmm_clone --database mysql slave2"));
-    EXPECT_THAT(plan(false).obstacles, ElementsAre(HasSubstr("no fencing device names slave2")));
+    EXPECT_THAT(plan(false).obstacles, ElementsAre(HasSubstr("no fencing device covers slave2")));
 }
 
 TEST_F(AChangedDescription, LeavesMembersThatPcsKnowsTheirOwnPassword)
@@ -114,7 +114,7 @@ TEST_F(AChangedDescription, RemovesAHostButNotTheWriterOrTheLastReplica)
     EXPECT_THAT(
         commands(plan().before), Contains("pcs cluster node remove slave1 --skip-offline --force"));
     now.node("slave1").unclean = true;
-    EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("not fenced yet")));
+    EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("has not been fenced")));
     now.node("slave1").unclean = false;
     now.database_stopped("M2");
     EXPECT_THAT(plan().obstacles, ElementsAre(HasSubstr("no replica would acknowledge")));

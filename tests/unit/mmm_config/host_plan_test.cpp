@@ -57,13 +57,14 @@ TEST(ANewHost, GetsAllInOrder)
     EXPECT_THAT(
         described(steps),
         ElementsAre(
-            "make the accounts mmm_agent and mmm_replication, without binary logging",
-            "write the accounts' passwords into /etc/mmm-ha/credentials.cnf, for root only",
-            "write the server's settings into /etc/mysql/mariadb.conf.d/zz-mmm.cnf",
-            "restart mariadb, so that the settings take effect",
-            "leave the server's start to the cluster: disable mariadb.service mariadb.socket",
+            "create the missing accounts for mmm_agent and mmm_replication (not replicated)",
+            "write the passwords to /etc/mmm-ha/credentials.cnf (readable only by root)",
+            "write the server settings to /etc/mysql/mariadb.conf.d/zz-mmm.cnf",
+            "restart mariadb to activate the settings",
+            "disable mariadb.service mariadb.socket, because the cluster starts the server from "
+            "now on",
             "remove the distribution's example cluster",
-            "set the password of the user hacluster, with which pcs logs in to this host"));
+            "set the password of hacluster, the user that pcs logs in as"));
     const auto& statements = std::get<MakeAccounts>(steps.front()).change.statements;
     EXPECT_THAT(
         statements,
@@ -150,7 +151,7 @@ TEST(AnUpgradedHost, GetsWhatItsSeriesNeedsWithoutARestart)
 
 TEST(AnUpgradedHost, LetsItsLogExpireAtOnceIfItIsASlave)
 {
-    const auto letting = testing::Contains(HasSubstr("let the binary log expire"));
+    const auto letting = testing::Contains(HasSubstr("allow binary logs to expire"));
     auto host = ready_host("mariadb-11.8");
     host.settings.clear();
     host.unit.clear();

@@ -197,7 +197,7 @@ TEST(ThePlan, FailsWithoutTheReportOfEachHost)
     EXPECT_EQ(outcome.exit_status, exit_failed);
     EXPECT_THAT(
         outcome.messages,
-        testing::Contains(testing::StartsWith("M2 was not seen: Permission denied; ")));
+        testing::Contains(testing::StartsWith("could not inspect M2: Permission denied; ")));
 }
 
 } // namespace

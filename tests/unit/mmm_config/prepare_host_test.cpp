@@ -66,9 +66,9 @@ TEST_F(Preparing, DoesWhatItSaidAndThenLooks)
 
     EXPECT_EQ(outcome.exit_status, exit_done);
     EXPECT_THAT(outcome.messages, IsEmpty());
-    EXPECT_THAT(asked, StartsWith("M2, with mariadb-10.11:\n  make the accounts"));
+    EXPECT_THAT(asked, StartsWith("M2 (mariadb-10.11):\n  create the missing accounts"));
     EXPECT_EQ(preflight.asked_as, "M2");
-    EXPECT_THAT(outcome.text, HasSubstr("M2 is ready; once M1 and slave1 are as well"));
+    EXPECT_THAT(outcome.text, HasSubstr("M2 is ready; when M1 and slave1 are ready too"));
     EXPECT_THAT(host.files[settings_path], HasSubstr("server_id = 2"));
     EXPECT_TRUE(host.secrets.contains("/etc/mmm-ha/credentials.cnf"));
     EXPECT_THAT(host.commands(), Contains("systemctl restart mariadb"));
@@ -103,7 +103,7 @@ TEST_F(Preparing, KnowsAVersionWithWordsOfTheDistribution)
         {"' ', VERSION()", std::string("1 11.8.9-MariaDB-0+deb13u1 from Debian\n")});
 
     EXPECT_EQ(prepare().exit_status, exit_done);
-    EXPECT_THAT(asked, StartsWith("M2, with mariadb-11.8:"));
+    EXPECT_THAT(asked, StartsWith("M2 (mariadb-11.8):"));
 }
 
 TEST_F(Preparing, ChangesNothingWithoutAYes)
@@ -189,8 +189,7 @@ TEST_F(Preparing, NamesTheStepThatFailed)
 
     EXPECT_THAT(
         prepare().messages,
-        ElementsAre(
-            "could not restart mariadb, so that the settings take effect: it did not start"));
+        ElementsAre("could not restart mariadb to activate the settings: it did not start"));
 }
 
 TEST_F(Preparing, MasksTheUnitOnlyWhenThePreflightHasPassed)

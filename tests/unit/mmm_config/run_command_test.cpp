@@ -425,7 +425,7 @@ TEST_F(TheProgram, AppliesTheFilesAndThenHasNothingToDo)
     EXPECT_EQ(asked, "");
     const auto second = run_on("apply --yes");
     EXPECT_EQ(second.exit_status, exit_done);
-    EXPECT_EQ(second.text, "the cluster is as the files say; nothing to do\n");
+    EXPECT_EQ(second.text, "the cluster already matches the configuration; nothing to do\n");
     EXPECT_EQ(run_on("diff").exit_status, exit_done);
     EXPECT_EQ(cluster.changes, 2);
 }
@@ -479,7 +479,8 @@ TEST_F(TheProgram, AppliesNothingWithoutFencingUnlessTold)
     EXPECT_THAT(
         refused.messages,
         ElementsAre(
-            "could not apply the files: the cluster has no fencing device, and cannot fail over "
+            "cannot apply the configuration: the cluster has no fencing device, and cannot fail "
+            "over "
             "without one; create one for each host, or add --fencing-later",
             HasSubstr("pcs stonith create power-M1 "),
             HasSubstr("pcs stonith create power-M2 "),
@@ -497,8 +498,9 @@ TEST_F(TheProgram, AppliesNothingWithoutQuorumOrNodes)
     EXPECT_THAT(
         run_on("apply --yes").messages,
         ElementsAre(
-            "could not apply the files: this part of the cluster has no quorum",
-            "could not apply the files: host \"slave1\" is not a node of the cluster; each host "
+            "cannot apply the configuration: this part of the cluster has no quorum",
+            "cannot apply the configuration: host \"slave1\" is not a node of the cluster; each "
+            "host "
             "must have the name of its Pacemaker node"));
     EXPECT_EQ(cluster.changes, 0);
 }
@@ -513,8 +515,8 @@ TEST_F(TheProgram, MakesNoClusterOfServersWithDifferentData)
     EXPECT_THAT(
         run_on("apply --yes").messages,
         ElementsAre(
-            "could not apply the files: M2 lacks data of M1 (shop.orders)",
-            "could not apply the files: the server of M2 does not answer"));
+            "cannot apply the configuration: M2 lacks data of M1 (shop.orders)",
+            "cannot apply the configuration: the server of M2 does not answer"));
     EXPECT_THAT(preflight.compared, ElementsAre("M1", "M2"));
     EXPECT_EQ(cluster.changes, 0);
     preflight.comparison = {};

@@ -154,12 +154,71 @@ TEST(AServerSetting, ThatIsASecretIsInNoCommandLineOrMessage)
     host.answers = {
         {"hidden-4", Error{.code = Errc::tool_failed, .message = "wrong value hidden-4"}}};
 
-    const auto tried = try_described_settings(config, situation, host);
+    const auto tried = try_described_settings(config, situation, host, {});
 
     ASSERT_FALSE(tried);
     EXPECT_THAT(tried.error().message, AllOf(HasSubstr("init_connect"), Not(HasSubstr("hidden"))));
     EXPECT_THAT(host.commands(), Each(Not(HasSubstr("hidden"))));
     EXPECT_THAT(describe(variables_to_set(config, situation).at(0)), Not(HasSubstr("hidden")));
+}
+
+Wanted with_lines(const std::string& lines)
+{
+    return wanted_by(
+        description_text(three_hosts(), {"a", "r", "c", "a-secret-of-20-letters"}) + lines);
+}
+
+TEST(AServerSetting, IsRefusedIfTheServerDoesNotKnowItsTimeZone)
+{
+    const auto config =
+        with_lines("<server default>\ndefault_time_zone = Mars/Base\n</server>\n").config;
+    HostSituation situation;
+    situation.name = "M1";
+    situation.server.variables["time_zone"] = "SYSTEM";
+    FakeHost host;
+
+    host.answers = {{"'Mars/Base') IS NULL", std::string("0\n")}};
+    EXPECT_TRUE(try_described_settings(config, situation, host, {}));
+
+    host.answers = {{"'Mars/Base') IS NULL", std::string("1\n")}};
+    const auto tried = try_described_settings(config, situation, host, {});
+    ASSERT_FALSE(tried);
+    EXPECT_THAT(
+        tried.error().message,
+        AllOf(
+            HasSubstr("cannot set default_time_zone = Mars/Base"),
+            HasSubstr("the server does not know this time zone")));
+}
+
+TEST(AServerSetting, IsPlannedAsOnlineOrAsNeedingARestart)
+{
+    const auto config =
+        with_lines("<server default>\nback_log = 100\nmax_connections = 500\n</server>\n").config;
+    HostSituation situation;
+    situation.name = "M1";
+    situation.server.variables = {{"back_log", "80"}, {"max_connections", "300"}};
+    FakeHost host;
+    host.answers = {
+        {"SET GLOBAL back_log",
+         Error{.code = Errc::query_failed, .message = "read only", .number = 1238}},
+        {"SET GLOBAL", Error{.code = Errc::query_failed, .message = "wrong type", .number = 1232}}};
+
+    situation.static_variables = ask_static_variables(config, situation, host, {});
+
+    const auto steps = variables_to_set(config, situation);
+    ASSERT_EQ(steps.size(), 2U);
+    EXPECT_EQ(describe(steps[0]), "back_log: 80 -> 100 (needs a restart)");
+    EXPECT_EQ(describe(steps[1]), "max_connections: 300 -> 500 (online)");
+}
+
+TEST(TheTlsNames, AreValidatedWhenTheFileIsRead)
+{
+    EXPECT_THAT(
+        with_lines("tls_names DB.example.com, *.example.com, fd00::1\n").errors,
+        testing::IsEmpty());
+    EXPECT_THAT(
+        with_lines("tls_names db.example.com:3306\n").errors,
+        ElementsAre(HasSubstr("'db.example.com:3306' is neither a DNS name nor an IP address")));
 }
 
 TEST(ARemovedHost, LosesNoFileThatOnlyItHas)

@@ -73,7 +73,7 @@ TEST_F(ATakeOver, JudgesNoHostWhileOneIsNotSeen)
     hosts_[2].server = Error{Errc::unreachable, "no route"};
 
     EXPECT_EQ(plan().primary, "");
-    EXPECT_THAT(plan().obstacles, ElementsAre(StartsWith("slave1 was not seen")));
+    EXPECT_THAT(plan().obstacles, ElementsAre(StartsWith("could not inspect slave1")));
     hosts_[2].is_in_standby = true;
     EXPECT_THAT(plan().obstacles, IsEmpty());
 }
@@ -131,7 +131,7 @@ TEST_F(ATakeOver, NamesAllThatIsInTheWayAtOnce)
             HasSubstr("the cluster would run shop.purge"),
             StartsWith("the writer's address is on M2"),
             StartsWith("M2 has transactions that M1 lacks"),
-            StartsWith("the replication of slave1 does not run"),
+            StartsWith("replication on slave1 is not running"),
             StartsWith("M1: binlog_do_db is \"shop\"")));
 }
 
@@ -146,7 +146,8 @@ TEST_F(ATakeOver, IsRefusedForASourceOutside)
     hosts_[0].server = replica_server(11, "10.0.0.1");
     server(0).facts.read_only = false;
     EXPECT_THAT(
-        plan().obstacles, ElementsAre(StartsWith("M1 replicates from 10.0.0.1, which is no")));
+        plan().obstacles,
+        ElementsAre(StartsWith("M1 replicates from 10.0.0.1, which is not in cluster.conf")));
 }
 
 TEST_F(ATakeOver, ForeseesTheIdOfANewServer)
@@ -268,7 +269,8 @@ TEST_F(AServerInUse, KeepsThePasswordOfTheSitesOwnLink)
 TEST_F(AServerInUse, KeepsAnAccountWithAnotherPassword)
 {
     situation_.taken_users = {"mmm_replication"};
-    EXPECT_THAT(plan(primary_server()).error().message, HasSubstr("would be locked out"));
+    EXPECT_THAT(
+        plan(primary_server()).error().message, HasSubstr("would lock out whoever uses it"));
 }
 
 TEST_F(AServerInUse, GetsGtidsWhileItRunsUnlessItReplicates)
@@ -276,7 +278,7 @@ TEST_F(AServerInUse, GetsGtidsWhileItRunsUnlessItReplicates)
     auto server = as_mysql(primary_server(), "OFF");
     EXPECT_THAT(
         steps_for(server),
-        AllOf(Contains(StartsWith("switch GTIDs on")), Contains(StartsWith("load the plugins"))));
+        AllOf(Contains(StartsWith("enable GTIDs")), Contains(StartsWith("load the semi-sync"))));
 
     server.readers = {"192.168.0.65"};
     EXPECT_THAT(plan(server).error().message, HasSubstr("add the line \"gtid_mode off\""));

@@ -69,7 +69,7 @@ TEST_F(TheHistory, SaysInOneLineThatThereIsNone)
 {
     cluster.unseen = Error{Errc::unreachable, "Pacemaker does not answer"};
 
-    EXPECT_EQ(run("history").output, "No writer move has been recorded on this node.");
+    EXPECT_EQ(run("history").output, "No switchover or failover has been recorded on this node.");
     EXPECT_EQ(run("history --json").output, "{\n  \"moves\": [],\n  \"losses\": []\n}");
 }
 

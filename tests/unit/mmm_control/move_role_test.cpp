@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/base/text.h"
 #include "mmm-compat/mmm_control/move_role.h"
+#include "mmm-compat/mmm_control/switchover.h"
 #include "tests/unit/mmm_control/a_fake_cluster.h"
 #include "tests/unit/mmm_control/some_fake_servers.h"
 
@@ -140,7 +141,7 @@ TEST(MoveRole, WaitsForTheScoreOfAHostThatWasJustPutRight)
     };
 
     EXPECT_EQ(run(cluster).output, moved);
-    EXPECT_THAT(cluster.said, ElementsAre("waiting for the promotion score of M2"));
+    EXPECT_THAT(cluster.said, ElementsAre("waiting for M2 to report its promotion score"));
 }
 
 TEST(MoveRole, WaitsForAScoreWhoseWithdrawalIsNotInTheStatusYet)
@@ -156,7 +157,7 @@ TEST(MoveRole, WaitsForAScoreWhoseWithdrawalIsNotInTheStatusYet)
     };
 
     EXPECT_EQ(run(cluster).output, moved);
-    EXPECT_THAT(cluster.said, ElementsAre("waiting for the promotion score of M2"));
+    EXPECT_THAT(cluster.said, ElementsAre("waiting for M2 to report its promotion score"));
 }
 
 TEST(MoveRole, GivesUpOnAScoreThatDoesNotCome)
@@ -240,7 +241,7 @@ TEST(MoveRole, GivesUpOnAClusterThatDoesNotCalmDown)
     EXPECT_EQ(
         reply.output,
         "ERROR: Can't move role 'writer' to host 'M2': the cluster is busy with other changes. "
-        "Please, wait some time.");
+        "Try again in a moment.");
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
@@ -280,7 +281,7 @@ TEST(MoveRole, TellsWhatIsMissingAtTheEndOfItsPatience)
 
     EXPECT_EQ(
         reply.output,
-        "ERROR: Role 'writer' could not be moved to 'M2': not done within 0 s: mysql is not "
+        "ERROR: Role 'writer' could not be moved to 'M2': timed out after 0 s: mysql is not "
         "promoted on that host. It is still on 'M1'.");
     EXPECT_FALSE(cluster.constrained);
 }
@@ -321,7 +322,7 @@ TEST(MoveRole, AdmitsThatItDoesNotKnowHowItEnded)
 
     EXPECT_EQ(
         reply.output,
-        "ERROR: Role 'writer' could not be moved to 'M2': not done within 0 s: Pacemaker is gone. "
+        "ERROR: Role 'writer' could not be moved to 'M2': timed out after 0 s: Pacemaker is gone. "
         "Check where the role is with 'mmm_control show'.");
 }
 
@@ -416,9 +417,9 @@ TEST(MoveRole, ChangesNothingWhenTheServersObject)
 
     EXPECT_EQ(
         reply.output,
-        "ERROR: Can't move role 'writer' to host 'M2': on M1 session 42 of app has had a "
-        "transaction with changes open for 35 s: UPDATE t SET a=1. Nothing was changed. Please, "
-        "wait some time or use move_role --now.");
+        "ERROR: Can't move role 'writer' to host 'M2': on M1, session 42 of app has had a "
+        "transaction with changes open for 35 s: UPDATE t SET a=1. Nothing was changed. Try again "
+        "later, or skip these checks: mmm_control move_role --now writer M2");
     EXPECT_EQ(reply.exit_status, 0);
     EXPECT_THAT(cluster.calls, IsEmpty());
     EXPECT_TRUE(cluster.attributes.empty());
@@ -515,7 +516,7 @@ TEST(MoveRole, LeavesTheWriterUntouchedWhileTheCandidateDoesNotReplicate)
 
     EXPECT_THAT(
         reply.output,
-        ::testing::HasSubstr("M2 does not replicate, and so does not catch up. Nothing was"));
+        ::testing::HasSubstr("M2 is not replicating, so it cannot catch up. Nothing was"));
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
@@ -582,6 +583,29 @@ TEST(MoveRole, SignsForTheHistoryAndTakesTheSignatureBackWhenItFails)
         ElementsAre(
             ::testing::Pair("mmm-request-mysql M2", "root by mmm_control on M2 at 1763719300123")));
     EXPECT_TRUE(cluster.attributes.empty());
+}
+
+TEST(ASwitchover, NamesAHostThatCannotTakeOver)
+{
+    AFakeCluster cluster;
+    SomeFakeServers servers;
+    const auto switch_to = [&](const std::string& host) {
+        return switchover(
+                   parse_command_line({"switchover", host}),
+                   CommandContext{.cluster = cluster, .servers = servers},
+                   patience(milliseconds(0)))
+            .output;
+    };
+    cluster.now.says("M2", "HARD_OFFLINE");
+
+    EXPECT_EQ(
+        switch_to("M2"),
+        "ERROR: Can't switch over to M2: it is HARD_OFFLINE. Next: mmm_control why M2");
+    EXPECT_EQ(
+        switch_to("slave1"),
+        "ERROR: Can't switch over to slave1: it is a slave, and only a master can be the writer.");
+    EXPECT_EQ(switch_to("M1"), "OK: M1 is already the writer.");
+    EXPECT_THAT(cluster.calls, IsEmpty());
 }
 
 } // namespace

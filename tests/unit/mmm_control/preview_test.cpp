@@ -49,7 +49,8 @@ TEST(APlanOfAMove, WaitsForALateScoreAsTheMoveDoes)
     EXPECT_THAT(
         preview(cluster, servers, "plan move_role writer M2").output,
         ::testing::EndsWith("\nnothing prevents the switchover\n"));
-    EXPECT_THAT(cluster.said, ::testing::ElementsAre("waiting for the promotion score of M2"));
+    EXPECT_THAT(
+        cluster.said, ::testing::ElementsAre("waiting for M2 to report its promotion score"));
     EXPECT_EQ(cluster.pauses, 1) << "a busy cluster is no reason to wait";
     EXPECT_THAT(cluster.calls, IsEmpty());
 }

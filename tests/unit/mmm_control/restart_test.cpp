@@ -119,7 +119,8 @@ TEST_F(ARestart, FirstTellsWhatItUndoes)
     ASSERT_FALSE(cluster.said.empty());
     EXPECT_EQ(
         cluster.said.front(),
-        "slave1: the restart keeps these only if my.cnf has them: max_connections = "
+        "slave1: these SET GLOBAL values will be lost unless they are also in my.cnf: "
+        "max_connections = "
         "\"500\"");
 }
 
@@ -127,7 +128,9 @@ TEST_F(ARestart, IsRefusedWhileAnyReplicaHasTemporaryTables)
 {
     servers.memories["M2"].temporary_tables = 2;
 
-    EXPECT_THAT(run("restart --all"), HasSubstr("'M2': a restart would lose 2 temporary tables"));
+    EXPECT_THAT(
+        run("restart --all"),
+        HasSubstr("M2, so nothing was changed: a restart would lose 2 temporary tables"));
     EXPECT_THAT(run("restart M2"), HasSubstr("end all sessions: mmm_control move_role writer M2"));
     EXPECT_THAT(stopped, IsEmpty());
 }
@@ -143,7 +146,7 @@ TEST_F(ARestart, EmptiesMemoryTablesOnlyIfToldSo)
 
 TEST_F(ARestart, OfAllTakesTheWriterLastAndMovesItOnce)
 {
-    EXPECT_EQ(run("restart --all"), "OK: Restarted slave1, M2, M1. The writer is on 'M2'.");
+    EXPECT_EQ(run("restart --all"), "OK: Restarted slave1, M2, M1. M2 is the writer.");
     EXPECT_EQ(
         std::ranges::count_if(
             cluster.calls, [](const auto& call) { return call.starts_with("add "); }),
@@ -155,7 +158,7 @@ TEST_F(ARestart, WaitsForATransferThatHasToldItsEnd)
 {
     patience = std::chrono::seconds(10);
     transfer(model::TransferPhase::done);
-    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. The writer is on 'M1'.");
+    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. M1 is the writer.");
 }
 
 TEST_F(ARestart, IsRefusedForAHostThatIsRemovedDuringThatWait)
@@ -181,7 +184,7 @@ TEST_F(ARestart, DoesNotWaitForATransferThatIsUnderWay)
 TEST_F(ARestart, StartsNoServerBeforeItsStopIsReported)
 {
     state_after_stop = "ONLINE";
-    EXPECT_THAT(run("restart slave1"), HasSubstr("its server has not stopped"));
+    EXPECT_THAT(run("restart slave1"), HasSubstr("the server has not stopped yet"));
 }
 
 TEST_F(ARestart, LetsTheServerWriteItsPagesInServiceWhileTheirNumberFalls)
@@ -218,7 +221,7 @@ TEST_F(ARestart, GoesOnWhenTheChangedPagesOnlyWaver)
         pool.counts.written += 100;
     };
     EXPECT_THAT(run("restart slave1"), HasSubstr("OK: Restarted slave1"));
-    EXPECT_THAT(cluster.said, Contains(HasSubstr("changed pages are left for the shutdown")));
+    EXPECT_THAT(cluster.said, Contains(HasSubstr("dirty pages for the shutdown to flush")));
 }
 
 TEST_F(ARestart, ThatIsInterruptedWhilePagesAreWrittenLeavesAllAsItWas)
@@ -226,7 +229,7 @@ TEST_F(ARestart, ThatIsInterruptedWhilePagesAreWrittenLeavesAllAsItWas)
     auto& pool = servers.pools["slave1"];
     pool.counts.dirty = 5000;
     cluster.on_pause = [&](int) { cluster.signal = pool.is_hurried ? SIGINT : 0; };
-    EXPECT_THAT(run("restart slave1"), HasSubstr("interrupted before its server was stopped"));
+    EXPECT_THAT(run("restart slave1"), HasSubstr("interrupted before the server was stopped"));
     EXPECT_FALSE(pool.is_hurried);
     EXPECT_THAT(cluster.calls, IsEmpty());
 }
@@ -243,7 +246,7 @@ TEST_F(ARestart, IsNotPausedWhileTheServerShutsDownAndPassesAKillOn)
     };
     EXPECT_EQ(
         run("restart --pause M2"),
-        "PAUSED: 'M2' stays stopped, and reports: its server was killed. Next: mmm_control restart "
+        "PAUSED: M2 is stopped (its server was killed). Next: mmm_control restart "
         "M2");
     EXPECT_THAT(cluster.said, Contains("M2: its server was killed"));
 }
@@ -252,13 +255,13 @@ TEST_F(ARestart, HeedsAShutdownThatHasNotReachedTheStatusYet)
 {
     cluster.at_attribute_daemon["mmm-progress-mysql"]["M2"] =
         work(model::HostProgress::Work::stopping);
-    EXPECT_THAT(run("restart --pause M2"), HasSubstr("its server is still shutting down"));
+    EXPECT_THAT(run("restart --pause M2"), HasSubstr("the server is still shutting down"));
 }
 
 TEST_F(ARestart, SaysNothingOfAnOrdinaryStop)
 {
     cluster.at_attribute_daemon["mmm-reason-mysql"]["M2"] = "the server does not run";
-    EXPECT_THAT(run("restart --pause M2"), HasSubstr("stays stopped. Next"));
+    EXPECT_THAT(run("restart --pause M2"), HasSubstr("is stopped. Next"));
 }
 
 TEST_F(ARestart, WaitsForALongStart)
@@ -307,7 +310,7 @@ TEST_F(ARestart, GoesOnWithAHostThatStartsAndStillReportsItsOldSettings)
     mark("M2", "starting", 1);
     cluster.now.says("M2", "HARD_OFFLINE").node("M2").attributes["mmm-settings-mysql"] = "back_log";
     EXPECT_THAT(
-        run("restart --all"), HasSubstr("Can't restart 'M2': the host is not back in service"));
+        run("restart --all"), HasSubstr("Can't restart M2: the host is not back in service"));
 }
 
 TEST_F(ARestart, OfAMasterIsNotOverWithoutItsScore)
@@ -341,7 +344,7 @@ TEST_F(ARestart, EndsAtAHostThatDoesNotCatchUpOrIsQuarantined)
     EXPECT_THAT(
         run("restart --all"),
         HasSubstr(
-            "'slave1': the host is not back in service: its lag behind the writer could not "
+            "slave1: the host is not back in service: its lag behind the writer could not "
             "be measured"));
     cluster.now.says("slave1", "AWAITING_RECOVERY").node("slave1").attributes["mmm-reason-mysql"] =
         "has more";
@@ -363,9 +366,8 @@ TEST_F(ARestart, SetsAHostOnlineThatWaitsForAnOperator)
 
 TEST_F(ARestart, StaysPausedWithoutAnAnswerAndGoesOnLater)
 {
-    EXPECT_EQ(
-        run("restart --pause M2"), "PAUSED: 'M2' stays stopped. Next: mmm_control restart M2");
-    EXPECT_THAT(run("restart slave1"), HasSubstr("the restart of 'M2' is not finished"));
+    EXPECT_EQ(run("restart --pause M2"), "PAUSED: M2 is stopped. Next: mmm_control restart M2");
+    EXPECT_THAT(run("restart slave1"), HasSubstr("an earlier restart of M2 has not finished"));
     EXPECT_EQ(
         run("restart M2 --json"),
         R"({"restarted":["M2"],"restarted_before":[],"left":[],"paused":null,"writer":"M1"})");
@@ -380,7 +382,7 @@ TEST_F(ARestart, GoesOnWhenPacemakerIsSlowAfterEachChange)
         cluster.unseen = Error{Errc::timeout, "cibadmin did not finish in time"};
     };
     cluster.on_pause = [this](int) { cluster.unseen.reset(); };
-    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. The writer is on 'M1'.");
+    EXPECT_EQ(run("restart M2"), "OK: Restarted M2. M1 is the writer.");
 }
 
 TEST_F(ARestart, DoesNotStopAWriterThatWasNotMoved)
@@ -388,7 +390,7 @@ TEST_F(ARestart, DoesNotStopAWriterThatWasNotMoved)
     servers.situation.now.blockers.reset();
     cluster.on_add = {};
     cluster.add_error = Error{Errc::tool_failed, "no"};
-    EXPECT_THAT(run("restart M1"), HasSubstr("the writer was not moved to 'M2'"));
+    EXPECT_THAT(run("restart M1"), HasSubstr("the switchover to M2 failed"));
     EXPECT_THAT(stopped, IsEmpty());
 }
 

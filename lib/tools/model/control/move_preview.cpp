@@ -3,6 +3,7 @@
 #include "lib/tools/model/control/move_preview.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/following/following.h"
 #include "lib/tools/model/control/remembered_rules.h"
@@ -167,7 +168,7 @@ std::vector<std::string> objections_to_clients(const MoveSituation& situation)
                 cat("and ", blockers.size() - most, " more sessions on ", situation.writer));
             break;
         }
-        objections.push_back(cat("on ", situation.writer, " ", describe(blocker)));
+        objections.push_back(formatted("on {}, {}", situation.writer, describe(blocker)));
     }
     return objections;
 }
@@ -200,7 +201,7 @@ std::optional<std::string> reason_to_wait(const MoveSituation& situation)
     // wait.
     const bool is_stopped = facts && facts->link && !facts->link->running();
     if (situation.was_stopped || (!situation.catch_up_error.empty() && is_stopped)) {
-        return cat(situation.candidate.name, " does not replicate, and so does not catch up");
+        return formatted("{} is not replicating, so it cannot catch up", situation.candidate.name);
     }
     return !seen || is_near_enough_to_move(*seen)
                ? std::nullopt
@@ -380,16 +381,13 @@ std::string render_preview(const MovePlan& plan, const MoveSituation& situation)
 std::string objection_reply(
     const MovePlan& plan, const std::vector<std::string>& objections, bool waiting_helps)
 {
-    return cat(
-        "ERROR: Can't move role '",
+    return formatted(
+        "ERROR: Can't move role '{0}' to host '{1}': {2}. Nothing was changed. {3}: mmm_control "
+        "move_role --now {0} {1}",
         plan.role,
-        "' to host '",
         plan.host,
-        "': ",
         join(objections, "; "),
-        ". Nothing was changed. ",
-        waiting_helps ? "Please, wait some time or use move_role --now."
-                      : "To move the role anyway, use move_role --now.");
+        waiting_helps ? "Try again later, or skip these checks" : "To switch over anyway");
 }
 
 } // namespace mmm::model

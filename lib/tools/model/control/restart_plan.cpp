@@ -54,7 +54,8 @@ std::optional<std::string> cluster_against_restart(const RestartScene& scene)
         return "this part of the cluster has no quorum";
     }
     if (scene.roles.mode == MonitorMode::passive) {
-        return "the cluster is in PASSIVE mode, and stops and starts nothing. Next: mmm_control "
+        return "the cluster is in PASSIVE mode, so it cannot stop or start servers. Next: "
+               "mmm_control "
                "set_active";
     }
     if (const auto busy = hosts_in_transfer(scene.view.status); !busy.empty()) {
@@ -161,8 +162,8 @@ Result<std::string> successor_for_restart(const RestartScene& scene, const Host&
     if (scene.roles.mode == MonitorMode::active && role->preferred_host == writer.name) {
         return Error{
             Errc::refused,
-            "it is the writer's preferred host. Next: mmm_control set_manual, and set_active after "
-            "the restart"};
+            "it is the writer's preferred host. Next: run mmm_control set_manual, restart the "
+            "host, then run mmm_control set_active"};
     }
     const Host* best = nullptr;
     for (const auto& host : scene.roles.hosts) {
@@ -213,10 +214,8 @@ std::optional<std::string> obstacle_to_restart(const RestartScene& scene, const 
             continue;
         }
         if (is_half_way(standing_mark(scene, other))) {
-            return cat(
-                "the restart of '",
-                other.name,
-                "' is not finished. Next: mmm_control restart ",
+            return formatted(
+                "an earlier restart of {0} has not finished. Next: mmm_control restart {0}",
                 other.name);
         }
         const bool serves =
@@ -367,10 +366,10 @@ std::string missing_catch_up(const MoveSituation& seen)
 {
     const auto& facts = seen.candidate.facts;
     if (!facts) {
-        return cat("its server does not answer: ", seen.candidate.error);
+        return formatted("the server is not responding: {}", seen.candidate.error);
     }
     if (!facts->link || !facts->link->running()) {
-        return "it does not replicate";
+        return "replication is not running";
     }
     if (!seen.catch_up) {
         return cat(

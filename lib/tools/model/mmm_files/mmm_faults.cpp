@@ -34,6 +34,16 @@ bool is_resource_id(std::string_view name)
     return !name.empty() && (name.front() < '0' || name.front() > '9') && name.front() != '-';
 }
 
+/// A name goes into OpenSSL's list of names, where a comma or a colon would have a meaning.
+bool is_certificate_name(const std::string& name)
+{
+    const auto plain = to_lower(name.substr(name.starts_with("*.") ? 2 : 0));
+    return net::parse_ip_address(name) ||
+           (!plain.empty() && !plain.ends_with('.') &&
+            plain.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.") ==
+                std::string::npos);
+}
+
 class Faults {
 public:
     explicit Faults(const MmmConfig& config)
@@ -109,6 +119,16 @@ public:
                 name,
                 "would be taken for Debian's example cluster, which mmm_config host removes; "
                 "choose another name");
+        }
+    }
+
+    void check_tls_names()
+    {
+        for (const auto& name : config_.top.list("tls_names")) {
+            if (!is_certificate_name(name)) {
+                wrong_value(
+                    config_.top, "tls_names", name, "is neither a DNS name nor an IP address");
+            }
         }
     }
 
@@ -314,6 +334,7 @@ std::vector<std::string> mmm_faults(const MmmConfig& config)
     faults.check_addresses();
     faults.check_source();
     faults.check_cluster_name();
+    faults.check_tls_names();
     faults.check_peers();
     faults.check_roles();
     faults.check_contradictions();

@@ -50,17 +50,18 @@ TEST(AnIncident, ReachesFromTheFailureToTheOldWritersReturn)
 {
     EXPECT_EQ(
         story_of(2),
-        "9980  M1: fell silent\n"
-        "9983  M2: saw M1 drop out of the cluster\n"
+        "9980  M1: stopped responding\n"
+        "9983  M2: detected that M1 had left the cluster\n"
         "9985  M1: was fenced\n"
         "9990  M2: could not promote: a=b; c\n"
         "9995  slave1: an order that is heard of late\n"
-        "10000  M2: became the writer (failover); interruption 20000 ms, loss none\n"
-        "    20000 ms since M1 fell silent: detection 3000, fencing 2000, promotion 15000\n"
+        "10000  M2: took over from M1 in a failover; 20000 ms without writes, nothing lost\n"
+        "    M1 stopped responding, and writes resumed 20000 ms later (detection 3000 ms, fencing "
+        "2000 ms, promotion 15000 ms)\n"
         "14000  M1: replicates from M2\n");
     EXPECT_THAT(
         story_of(3),
-        testing::StartsWith("19900  M2: made its server read-only\n20000  M1: became"));
+        testing::StartsWith("19900  M2: made its server read-only\n20000  M1: took over from M2"));
 }
 
 TEST(AnIncident, ThatHasNoMoveYetHasTheNextNumber)

@@ -69,9 +69,10 @@ TEST(APreview, ObjectsToWorkThatIsOlderThanTheGraceOfADemotion)
                 .blocked(Kind::table_lock, seconds(9), "")
                 .now),
         ElementsAre(
-            "on M1 session 42 of app has been running a statement for 4 s: ALTER TABLE t ADD b INT",
-            "on M1 session 42 of app has had a transaction with changes open for 35 s",
-            "on M1 session 42 of app has held table locks for 9 s"));
+            "on M1, session 42 of app has been running a statement for 4 s: ALTER TABLE t ADD b "
+            "INT",
+            "on M1, session 42 of app has had a transaction with changes open for 35 s",
+            "on M1, session 42 of app has held table locks for 9 s"));
 }
 
 TEST(APreview, ShowsYoungWorkWithoutObjecting)
@@ -152,7 +153,8 @@ TEST(APreview, RefusesInTheFormOfMmm)
     EXPECT_EQ(
         objection_reply(to_m2, {"M2 is 61 s behind", "something else"}),
         "ERROR: Can't move role 'writer' to host 'M2': M2 is 61 s behind; something else. Nothing "
-        "was changed. Please, wait some time or use move_role --now.");
+        "was changed. Try again later, or skip these checks: mmm_control move_role --now writer "
+        "M2");
 }
 
 TEST(APreview, ObjectsToAServerThatRefusesTheAgent)
@@ -198,9 +200,9 @@ TEST(APreview, NamesTheLongestOfManySessions)
     EXPECT_THAT(
         find_objections(situation.now),
         ElementsAre(
-            "on M1 session 42 of app has held table locks for 107 s",
-            "on M1 session 42 of app has held table locks for 106 s",
-            "on M1 session 42 of app has held table locks for 105 s",
+            "on M1, session 42 of app has held table locks for 107 s",
+            "on M1, session 42 of app has held table locks for 106 s",
+            "on M1, session 42 of app has held table locks for 105 s",
             "and 95 more sessions on M1"));
 }
 
