@@ -20,6 +20,7 @@
 #include "lib/tools/setup/running_server.h"
 #include "lib/tools/setup/server_places.h"
 #include "lib/tools/setup/settings_files.h"
+#include "lib/tools/setup/site_settings.h"
 
 #include <algorithm>
 #include <iterator>
