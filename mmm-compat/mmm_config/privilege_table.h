@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// The privileges of every series as tables of docs/privileges.md. Pure.
+// The privileges of every series as tables, for "mmm_config grants --table". Pure.
 #pragma once
 
 #include <string>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The minimum privileges of the agent's and the replication account, by server version, and why
-// each is needed. Pure. The preflight, mmm_config and docs/privileges.md all take them from here.
+// each is needed. Pure. The preflight and mmm_config take them from here.
 // For the lab's server versions they were found by testing; for the others they follow the manuals.
 #pragma once
 
