@@ -222,11 +222,7 @@ Result<> recall_quarantine(const std::string& resource)
 {
     const auto notes = read_host_notes(resource);
     RETURN_IF_ERROR(notes);
-    // Within one boot the role counts: older versions end a quarantine without a word to the notes.
-    const auto& quarantine = notes->quarantine;
-    return quarantine && quarantine->boot != this_boot()
-               ? set_quarantine(resource, quarantine->reason)
-               : Result<>();
+    return notes->quarantine ? set_quarantine(resource, notes->quarantine->reason) : Result<>();
 }
 
 } // namespace mmm::mysql

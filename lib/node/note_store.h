@@ -31,7 +31,7 @@ std::string this_boot();
 /// written.
 Result<> set_quarantine(const std::string& resource, const std::optional<std::string>& reason);
 
-/// After a boot: the role gets the quarantine back that the notes have.
+/// Copies a quarantine from the notes into the role, which does not survive a reboot.
 Result<> recall_quarantine(const std::string& resource);
 
 /// The notes as their files have them, by the ends of the files' names. Released versions read and

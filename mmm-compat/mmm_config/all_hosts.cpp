@@ -219,10 +219,6 @@ private:
             add_new(obstacles_, values_of(report, "refusal"));
             text_ += machine.has_steps ? cat(join(values_of(report, "steps"), "\n"), "\n") : "";
         }
-        if (values_of(report, "files").empty()) {
-            obstacles_.push_back(formatted(
-                "{} runs an older version of mmm-ha; upgrade it, or add --this-host", name));
-        }
         if (machine.is_stopped && plan_.has_database) {
             warnings_.push_back(formatted(
                 "warning: the server on {} is down, so only its files and <server> settings can be "

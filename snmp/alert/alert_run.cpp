@@ -175,7 +175,7 @@ private:
                                   model::attribute_name("why", subject_.resource),
                                   call_.node,
                                   Deadline::after(look_budget));
-        if (model::parse_reason(waiting, code.value_or(""), call_.value).kind !=
+        if (model::parse_reason(code.value_or(""), call_.value).kind !=
                 model::HostReason::quarantine ||
             read_memory("reason") == call_.value) {
             return {};

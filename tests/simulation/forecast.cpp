@@ -54,11 +54,8 @@ bool has_unreported_news(const mmm::model::PromotionInputs& inputs, const ToldVa
     const auto& self = inputs.self.name;
     const auto& own = inputs.rules.reports.at(self);
     const auto reported = NotesReport::parse(told.of("notes", self));
-    const auto reason = mmm::model::parse_reason(
-                            mmm::model::parse_host_state(told.of("state", self)),
-                            told.of("why", self),
-                            told.of("reason", self))
-                            .kind;
+    const auto reason =
+        mmm::model::parse_reason(told.of("why", self), told.of("reason", self)).kind;
     const auto is_unreported = [&](const auto& unproven) {
         return told.of("unproven", unproven.first).empty() &&
                !NotesReport::parse(told.of("notes", unproven.first)).is_unproven;

@@ -207,9 +207,7 @@ bool can_go_alone()
 HostReason told_reason(const Host& host)
 {
     return mmm::model::parse_reason(
-               mmm::model::parse_host_state(told(host, world().attribute("state"))),
-               told(host, world().attribute("why")),
-               told(host, world().attribute("reason")))
+               told(host, world().attribute("why")), told(host, world().attribute("reason")))
         .kind;
 }
 

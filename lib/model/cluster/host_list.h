@@ -74,7 +74,7 @@ struct Host {
     std::optional<UncheckedTables> crash = std::nullopt;
     std::optional<UncheckedTables> ring_write = std::nullopt;
 
-    std::string reason_code = {}; ///< Reason::code(); empty from version 0.6.0
+    std::string reason_code = {}; ///< Reason::code()
     /// Why its last promotion was refused, until there is a writer. Pacemaker may be trying again.
     std::string last_refusal = {};
 
@@ -85,10 +85,10 @@ struct Host {
     }
 
     /// The category of `reason`.
-    [[nodiscard]] HostReason why() const { return parse_reason(state, reason_code, reason).kind; }
+    [[nodiscard]] HostReason why() const { return parse_reason(reason_code, reason).kind; }
 
     /// The number of the error with which its server keeps the agent out; else 0.
-    [[nodiscard]] unsigned error() const { return parse_reason(state, reason_code, reason).error; }
+    [[nodiscard]] unsigned error() const { return parse_reason(reason_code, reason).error; }
 
     [[nodiscard]] bool is_known_to_differ() const
     {

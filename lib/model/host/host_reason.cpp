@@ -4,6 +4,7 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/field_table.h"
+#include "lib/base/text.h"
 
 #include <array>
 
@@ -25,7 +26,7 @@ constexpr auto reason_codes = std::to_array<std::string_view>(
      "failed_applier",
      "other"});
 
-/// The same. Version 0.6.0 has no codes, and knows a reason by these words.
+/// How the text of each reason begins, in the order of HostReason.
 constexpr auto reason_beginnings = std::to_array<std::string_view>(
     {"",
      "waits for access to its server: ",
@@ -39,27 +40,6 @@ constexpr auto reason_beginnings = std::to_array<std::string_view>(
      "applier error ",
      ""});
 
-std::string_view beginning_of_reason(HostReason kind)
-{
-    return reason_beginnings.at(static_cast<std::size_t>(kind));
-}
-
-HostReason reason_without_code(HostState state, std::string_view text)
-{
-    using enum HostReason;
-    const bool waits = state == HostState::awaiting_recovery;
-    if (waits && text.starts_with(cat(beginning_of_reason(frozen), "; "))) {
-        return quarantine;
-    }
-    for (const auto kind :
-         {kept_out, frozen, other_master, stuck_commits, failed_applier, flapping, recovery}) {
-        if (text.starts_with(beginning_of_reason(kind))) {
-            return kind;
-        }
-    }
-    return waits ? quarantine : other;
-}
-
 } // namespace
 
 std::string Reason::code() const
@@ -72,11 +52,11 @@ std::string Reason::code() const
 Reason make_reason(HostReason kind, std::string_view detail, unsigned error)
 {
     const auto* const between = kind == HostReason::frozen && !detail.empty() ? "; " : "";
-    const auto text = cat(beginning_of_reason(kind), between, detail);
+    const auto text = cat(reason_beginnings.at(static_cast<std::size_t>(kind)), between, detail);
     return {text.empty() ? HostReason::none : kind, text, error};
 }
 
-Reason parse_reason(HostState state, std::string_view code, std::string_view text)
+Reason parse_reason(std::string_view code, std::string_view text)
 {
     if (text.empty()) {
         return {};
@@ -84,9 +64,7 @@ Reason parse_reason(HostState state, std::string_view code, std::string_view tex
     auto words = split(code);
     words.resize(2);
     return {
-        code.empty()
-            ? reason_without_code(state, text)
-            : as_words<HostReason>(reason_codes).parse(words[0]).value_or(HostReason::other),
+        as_words<HostReason>(reason_codes).parse(words[0]).value_or(HostReason::other),
         std::string(text),
         parse_number<unsigned>(words[1]).value_or(0)};
 }

@@ -4,8 +4,6 @@
 // programs. Pure.
 #pragma once
 
-#include "lib/model/host/host_report.h"
-
 #include <string>
 #include <string_view>
 
@@ -22,7 +20,7 @@ enum class HostReason {
     data_in_doubt,  ///< AWAITING_RECOVERY: its rows differ, or may differ after a crash
     stuck_commits,  ///< the commits of the writer's clients wait
     failed_applier, ///< REPLICATION_FAIL: its applier has stopped with an error
-    other           ///< anything else: the text is for people only
+    other           ///< anything else, or unknown: the text is for people only
 };
 
 /// The whole reason of a host whose server has ended in an ordinary way.
@@ -42,7 +40,7 @@ struct Reason {
 /// other.
 Reason make_reason(HostReason kind, std::string_view detail = {}, unsigned error = 0);
 
-/// Of a host in this state, from its attributes "why" and "reason".
-Reason parse_reason(HostState state, std::string_view code, std::string_view text);
+/// Reads a host's attributes "why" and "reason". A missing or unknown code gives `other`.
+Reason parse_reason(std::string_view code, std::string_view text);
 
 } // namespace mmm::model

@@ -8,6 +8,7 @@
 #include "lib/model/host/host_checks.h"
 #include "lib/model/host/host_observation.h"
 #include "lib/model/host/host_reason.h"
+#include "lib/model/host/host_report.h"
 #include "lib/model/host/promotion_score.h"
 
 #include <cstdint>

@@ -77,7 +77,7 @@ struct HarmlessWrites {
 
 struct Quarantine {
     std::string reason;
-    std::string boot; ///< the last one in which the host has known of the quarantine
+    std::string boot; ///< the last boot with this quarantine; only version 0.7.0 reads it
 
     bool operator==(const Quarantine&) const = default;
 };

@@ -7,6 +7,7 @@
 #include "lib/base/text.h"
 #include "lib/model/host/data_standing.h"
 #include "lib/model/host/host_reason.h"
+#include "lib/model/host/host_report.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/host/voters.h"
 #include "lib/model/promotion/last_term.h"
@@ -134,8 +135,7 @@ private:
 
     bool is_in_quarantine(const std::string& host)
     {
-        const auto state = parse_host_state(text_of("state", host));
-        return parse_reason(state, text_of("why", host), text_of("reason", host)).kind ==
+        return parse_reason(text_of("why", host), text_of("reason", host)).kind ==
                HostReason::quarantine;
     }
 

@@ -90,8 +90,6 @@ Result<> DataReplacement::resume(const Action& exchange, bool keeps_old_data)
 {
     keeps_old_data_ = keeps_old_data;
     RETURN_IF_ERROR(order_.stop());
-    RETURN_IF_ERROR(
-        drop_old_notes()); // an older version may have begun, which dropped the notes last
     return exchange_and_finish(exchange);
 }
 

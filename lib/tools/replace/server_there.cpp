@@ -31,7 +31,6 @@ find_server(const model::ClusterStatus& status, std::string_view resource, std::
     if (node != status.nodes.end()) {
         there.state = model::parse_host_state(model::value_of(node->attributes, names.state));
         there.reason = model::parse_reason(
-            there.state,
             model::value_of(node->attributes, model::attribute_name("why", resource)),
             model::value_of(node->attributes, names.reason));
         there.since =

@@ -60,6 +60,10 @@ class AlertTest(unittest.TestCase):
     def attribute(self, name, value, recipient="nms", node="M2"):
         return self.call("attribute", recipient, node=node, attribute_name=f"mmm-{name}-mysql", attribute_value=value)
 
+    def publish_code(self, code):
+        """M2 has published this code beside its reason."""
+        self.cluster.install("attrd_updater", f"""echo 'name="mmm-why-mysql" host="M2" value="{code}"'""")
+
     def received(self, count):
         wait_until(lambda: len(self.receiver.traps()) >= count, f"{count} notifications: {self.receiver.daemon.said()}")
         return self.receiver.traps()
@@ -178,7 +182,9 @@ class Telling(AlertTest):
     def test_a_quarantine_is_told_when_the_host_has_published_it(self):
         reason = "M2 has transactions that the writer M1 lacks: 0-2-7; it does not replicate"
         self.change_now("M2", "AWAITING_RECOVERY")
+        self.publish_code("recovery")
         self.attribute("reason", "waits for auto_set_online (60 s)")
+        self.publish_code("quarantine")
         for _ in range(2):  # Pacemaker says everything again whenever any host writes the attribute
             self.attribute("reason", reason)
         self.attribute("state", "AWAITING_RECOVERY")
@@ -188,6 +194,7 @@ class Telling(AlertTest):
 
     def test_nothing_is_dropped_while_crm_mon_gives_no_answer(self):
         self.cluster.hangs()
+        self.publish_code("quarantine")
         with concurrent.futures.ThreadPoolExecutor() as calls:
             calls.submit(self.attribute, "state", "AWAITING_RECOVERY")
             calls.submit(self.attribute, "reason", "M2 has transactions that the writer M1 lacks: 0-2-7")

@@ -178,6 +178,7 @@ TEST(MoveRole, DoesNotWaitForAScoreWhenSomethingElseIsAgainstTheMove)
 {
     AFakeCluster with_cause;
     with_cause.now.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
+    with_cause.now.node("M2").attributes["mmm-why-mysql"] = "quarantine";
     AFakeCluster in_maintenance;
     in_maintenance.now.node("M2").maintenance = true;
     for (auto* cluster : {&with_cause, &in_maintenance}) {

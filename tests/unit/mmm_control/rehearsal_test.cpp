@@ -195,6 +195,7 @@ TEST_F(ARehearsal, DoesNotWaitForAQuarantinedHost)
         cluster.now.writer_on("M2").says("M1", "AWAITING_RECOVERY");
         cluster.now.node("M1").attributes["mmm-reason-mysql"] =
             "M1 has transactions that the writer M2 lacks: 0-1-9";
+        cluster.now.node("M1").attributes["mmm-why-mysql"] = "quarantine";
     };
 
     const auto reply = type("drill --kill --yes --json");

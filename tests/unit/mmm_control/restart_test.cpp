@@ -348,6 +348,7 @@ TEST_F(ARestart, EndsAtAHostThatDoesNotCatchUpOrIsQuarantined)
             "be measured"));
     cluster.now.says("slave1", "AWAITING_RECOVERY").node("slave1").attributes["mmm-reason-mysql"] =
         "has more";
+    cluster.now.node("slave1").attributes["mmm-why-mysql"] = "quarantine";
     EXPECT_THAT(run("restart --all"), HasSubstr("it is AWAITING_RECOVERY: has more. Next"));
     EXPECT_THAT(stopped, testing::ElementsAre("slave1"));
 }
@@ -359,6 +360,7 @@ TEST_F(ARestart, SetsAHostOnlineThatWaitsForAnOperator)
     auto& attributes = cluster.now.node("slave1").attributes;
     attributes["mmm-reason-mysql"] =
         model::make_reason(model::HostReason::recovery, "an operator").text;
+    attributes["mmm-why-mysql"] = "recovery";
     attributes["mmm-since-mysql"] = "77";
     run("restart slave1");
     EXPECT_THAT(cluster.calls, Contains("write slave1 mmm-admin-mysql=online-77").Times(1));

@@ -196,6 +196,7 @@ TEST(AnOrder, IsFollowedWhenTheHostIsOnline)
     const AdminPlan plan{"M2", {Kind::online, 1763719200}, std::nullopt};
     auto cluster = awaiting("M2");
     cluster.node("M2").attributes["mmm-reason-mysql"] = "waits for its replication";
+    cluster.node("M2").attributes["mmm-why-mysql"] = "recovery";
 
     EXPECT_EQ(missing({}, plan), "");
     EXPECT_EQ(missing(cluster, plan), "it is AWAITING_RECOVERY: waits for its replication");

@@ -42,6 +42,7 @@ ACluster waiting_masters()
     ACluster cluster;
     for (const std::string_view host : {"M1", "M2"}) {
         cluster.says(host, "AWAITING_RECOVERY").node(host).attributes["mmm-reason-mysql"] = waiting;
+        cluster.node(host).attributes["mmm-why-mysql"] = "other_master";
         cluster.database(host).role = InstanceRole::unpromoted;
     }
     cluster.node("M2").attributes["mmm-since-mysql"] = "1763719333";

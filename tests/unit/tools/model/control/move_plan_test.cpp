@@ -190,6 +190,7 @@ TEST(AMove, IsRefusedWithoutAPromotionScore)
         "cause. Next: mmm_control why M2.");
 
     cluster.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
+    cluster.node("M2").attributes["mmm-why-mysql"] = "quarantine";
     EXPECT_EQ(
         answer(cluster, "writer", "M2"),
         "ERROR: Can't move role 'writer' to host 'M2': it has no promotion score (has transactions "

@@ -52,17 +52,26 @@ std::vector<Mishap> troubles()
     return {
         {"replication_stopped",
          reports(
-             {{"state", "REPLICATION_FAIL"}, {"reason", "applier error 1062"}, {"master", never}})},
+             {{"state", "REPLICATION_FAIL"},
+              {"reason", "applier error 1062"},
+              {"why", "failed_applier"},
+              {"master", never}})},
         {"replication_lag", reports({{"state", "REPLICATION_DELAY"}, {"master", "100"}})},
         {"quarantined",
-         reports({{"state", "AWAITING_RECOVERY"}, {"reason", "has 0-2-7"}, {"master", never}})},
+         reports(
+             {{"state", "AWAITING_RECOVERY"},
+              {"reason", "has 0-2-7"},
+              {"why", "quarantine"},
+              {"master", never}})},
         {"host_not_online",
-         reports({{"state", "AWAITING_RECOVERY"}, {"reason", "waits for time"}})},
+         reports(
+             {{"state", "AWAITING_RECOVERY"}, {"reason", "waits for time"}, {"why", "recovery"}})},
         {"promotion_refused", reports({{"refusal", "too old"}, {"master", never}})},
         {"agent_locked_out",
          reports(
              {{"checks", "mysql=0,1,ERROR"},
-              {"reason", "waits for access to its server: denied"}})},
+              {"reason", "waits for access to its server: denied"},
+              {"why", "kept_out"}})},
         {"host_busy", reports({{"progress", progress.to_text()}})},
         {"not_promotable", reports({{"master", never}})},
         {"risky_setting", reports({{"doubts", "risk=MyISAM"}})},
@@ -542,6 +551,7 @@ TEST(ADelay, IsNoWarningWhileASlaveKeepsIt)
     const NameValues restarted{
         {"state", "AWAITING_RECOVERY"},
         {"reason", "waits for its replication"},
+        {"why", "recovery"},
         {"checks", "rep_backlog=0,1,ERROR"}};
     for (const auto& report : {behind, restarted}) {
         EXPECT_EQ(level("slave1", 3660, report), StatusLevel::ok);

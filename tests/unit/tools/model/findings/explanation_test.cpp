@@ -261,6 +261,7 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     auto quarantined = a_fenced_cluster();
     quarantined.says("slave1", "AWAITING_RECOVERY");
     quarantined.node("slave1").attributes["mmm-reason-mysql"] = "has 0-3-501, which M1 lacks";
+    quarantined.node("slave1").attributes["mmm-why-mysql"] = "quarantine";
     EXPECT_THAT(
         explained(quarantined.view),
         Contains(StartsWith("slave1: is quarantined: has 0-3-501, which M1 lacks. Next: ")));
@@ -392,6 +393,7 @@ TEST(AnExplanation, SaysWhatAQuarantinedHostHas)
     auto cluster = a_fenced_cluster();
     cluster.says("M2", "AWAITING_RECOVERY").scored("M2", -1000000);
     cluster.node("M2").attributes["mmm-reason-mysql"] = "has 0-2-501, which M1 lacks";
+    cluster.node("M2").attributes["mmm-why-mysql"] = "quarantine";
 
     const auto lines = explained(cluster.view);
 
@@ -517,6 +519,7 @@ TEST(AFirstGlance, WarnsOfAHostThatKeepsItsAgentOut)
     auto cluster = a_fenced_cluster();
     cluster.node("M2").attributes["mmm-checks-mysql"] = "mysql=0,1763719200,ERROR";
     cluster.node("M2").attributes["mmm-reason-mysql"] = "waits for access to its server: denied";
+    cluster.node("M2").attributes["mmm-why-mysql"] = "kept_out";
 
     EXPECT_THAT(
         shown_warnings(cluster.view),
