@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# docs/architecture.md says which folder may include which; tests/lint/includes.py checks that.
+# ARCHITECTURE.md says which folder may include which; tests/lint/includes.py checks that.
 mmm_library(mmm_base
     base/background.cpp base/cat.cpp base/confinement.cpp base/field_table.cpp base/file_lock.cpp base/file_passing.cpp
     base/guarded_path.cpp base/ip_address.cpp base/json.cpp base/local_socket.cpp base/log.cpp base/process_lock.cpp

@@ -176,6 +176,7 @@ install -d -m 755 %{buildroot}%{_localstatedir}/log/mmm-ha
 # They name each other, from where they are in the source.
 install -d -m 755 %{buildroot}%{_docdir}/%{name}/docs
 install -p -m 644 docs/*.md docs/*.png docs/*.svg %{buildroot}%{_docdir}/%{name}/docs
+install -D -p -m 644 lib/model/safety.md %{buildroot}%{_docdir}/%{name}/lib/model/safety.md
 
 %if %{with check}
 # Only what needs neither root nor a network.
@@ -227,8 +228,9 @@ fi
 
 %files
 %license LICENSE
-%doc README.md SECURITY.md CONTRIBUTING.md
+%doc README.md SECURITY.md CONTRIBUTING.md ARCHITECTURE.md
 %doc %{_docdir}/%{name}/docs
+%doc %{_docdir}/%{name}/lib
 
 %files resource-agents
 %license LICENSE

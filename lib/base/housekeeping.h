@@ -11,8 +11,8 @@
 namespace mmm {
 
 /// Returns `usual` divided by MMM_HOUSEKEEPING_SPEED, if that is an integer from 1 to 10.
-/// Never use it for a lease, a timeout, a threshold, a backoff or a time in docs/safety.md: tests
-/// must see the values that users get.
+/// Never use it for a lease, a timeout, a threshold, a backoff or a time in lib/model/safety.md:
+/// tests must see the values that users get.
 inline std::chrono::milliseconds housekeeping_interval(std::chrono::milliseconds usual)
 {
     constexpr int highest_speed = 10;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Pacemaker 2.1 can miss the removal of a node, and lists it again after its next election. What
-// such a host may have acknowledged stays in the writer's record (docs/safety.md, step 3).
+// such a host may have acknowledged stays in the writer's record (lib/model/safety.md, step 3).
 #pragma once
 
 #include "lib/base/text.h"

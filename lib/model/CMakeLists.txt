@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The core's decisions: no I/O, no clock, no log. docs/architecture.md says which folder may include which.
+# The core's decisions: no I/O, no clock, no log. ARCHITECTURE.md says which folder may include which.
 mmm_library(mmm_model
     gtid/closed_domain.cpp gtid/mariadb_gtid.cpp gtid/mysql_gtid.cpp gtid/transactions.cpp
     server/account_statements.cpp server/error_log.cpp server/filters.cpp server/local_changes.cpp server/log_place.cpp

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Fences a host without a power switch: waits until its lease has run out, and has the other hosts
-// stop replicating with it (docs/safety.md).
+// stop replicating with it (lib/model/safety.md).
 #pragma once
 
 #include "lib/base/result.h"

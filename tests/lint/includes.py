@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Which folder may include which (docs/architecture.md).
+"""Which folder may include which (ARCHITECTURE.md).
 
 This keeps the decisions free of I/O, the core free of the tools, and each C library in one place.
 """

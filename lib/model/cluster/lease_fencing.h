@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// When fence_mmm_lease may fence a host, and whom it has to ask (docs/safety.md). Pure.
+// When fence_mmm_lease may fence a host, and whom it has to ask (lib/model/safety.md). Pure.
 #pragma once
 
 #include "lib/base/result.h"

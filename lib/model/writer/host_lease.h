@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The part of the lease that the kernel enforces: a host's server and floating addresses answer
 // only while mmm_mond renews it. The other hosts hear each renewal, so they know when the lease of
-// a lost host has run out (docs/safety.md). Pure.
+// a lost host has run out (lib/model/safety.md). Pure.
 #pragma once
 
 #include "lib/model/term/writer_record.h"
