@@ -86,7 +86,7 @@ def parse(argv):
                         help="the client behaves like an application with this query time-out (tests/lab/README.md)")
     parser.add_argument("--quick", action="store_true", help="a dozen runs of the most important scenarios")
     parser.add_argument("--record", action="store_true", help="enter the runs in tests/faults/ledger.tsv, and write "
-                        "the tables in docs/reliability.md and README.md")
+                        "the tables in tests/faults/results.md")
     parser.add_argument("--ledger", metavar="FILE", help="where the runs are entered (build/trials.tsv)")
     parser.add_argument("--join", action="append", default=[], metavar="FILE", help="take over the ledger of another machine first")
     parser.add_argument("--list", action="store_true", help="list the scenarios")
@@ -104,9 +104,9 @@ def parse(argv):
 
 def write_documents(entries):
     listed = [(name, ledger_name(server), seed) for name, server, seed in fixed_plan().runs]
-    record.write_document(record.overview(entries, listed), record.RELIABILITY)
+    record.write_table("overview", record.overview(entries, listed))
     servers = server_table.table(entries, kinds.KINDS, LATER_SERIES, server_table.scenarios_of_machines())
-    record.write_document(servers, record.README)
+    record.write_table("servers", servers)
 
 
 def main(argv):

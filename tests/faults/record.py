@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Makes the overview in docs/reliability.md of the ledger."""
+"""Makes the overview of the ledger, and writes the tables of results.md."""
 import collections
 import os
 
@@ -8,9 +8,7 @@ from support.lab_cluster import REPOSITORY
 
 from faults.ledger import FAILED, KNOWN_FAULT, PASSED
 
-RELIABILITY = os.path.join(REPOSITORY, "docs", "reliability.md")
-README = os.path.join(REPOSITORY, "README.md")
-BEGIN, END = "<!-- ledger: begin -->", "<!-- ledger: end -->"
+RESULTS = os.path.join(REPOSITORY, "tests", "faults", "results.md")
 OVERVIEW = ("server", "runs", "passed", "failed by a known fault", "failed", "not run")
 MOST_FOR_A_LINE = 5  # of a server's runs; with more it has a row in the overview
 
@@ -35,17 +33,18 @@ def overview(entries, listed):
                             for server, found in large.items() if found])
 
 
-def with_summary(document, text):
-    """The document with this text between its marks."""
-    before, begun, rest = document.partition(BEGIN)
-    _, ended, after = rest.partition(END)
+def with_table(document, name, text):
+    """The document with this text between the marks of the named table."""
+    begin, end = f"<!-- ledger {name}: begin -->", f"<!-- ledger {name}: end -->"
+    before, begun, rest = document.partition(begin)
+    _, ended, after = rest.partition(end)
     if not begun or not ended:
-        raise ValueError(f"the document lacks {BEGIN} or {END}")
-    return f"{before}{BEGIN}\n{text}\n{END}{after}"
+        raise ValueError(f"the document lacks {begin} or {end}")
+    return f"{before}{begin}\n{text}\n{end}{after}"
 
 
-def write_document(text, path):
-    with open(path, encoding="utf-8") as file:
-        document = with_summary(file.read(), text)
-    with open(path, "w", encoding="utf-8") as file:
+def write_table(name, text):
+    with open(RESULTS, encoding="utf-8") as file:
+        document = with_table(file.read(), name, text)
+    with open(RESULTS, "w", encoding="utf-8") as file:
         file.write(document)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What is asked of every series of server that the lab has. README's table of servers is made from these runs."""
+"""What is asked of every series of server that the lab has. The table of servers in results.md counts these runs."""
 from faults.scenario import AVAILABLE, BOTH, LOSSLESS, MYSQL, scenario
 
 WITH_SEMI_SYNC = ("mariadb-10.5", "mariadb-10.11", "mariadb-11.8", "mysql-5.7", "mysql-8.0", "mysql-8.4", "mysql-9.7")

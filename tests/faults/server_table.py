@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Makes README's table of servers of the ledger."""
+"""Makes the table of servers in results.md from the ledger."""
 import os
 import subprocess
 

@@ -93,10 +93,16 @@ class TheSummary(unittest.TestCase):
                          ["| s | 6 | 1 | 1 | 1 | 3 |", "| other series | 2 | 1 | 0 | 0 | 1 |"])
 
     def test_replaces_only_its_part_of_the_document(self):
-        text = f"x\n{record.BEGIN}\nold\n{record.END}\ny"
-        self.assertEqual(record.with_summary(text, "new"), text.replace("old", "new"))
+        text = "".join(f"x\n<!-- ledger {name}: begin -->\n{rows}\n<!-- ledger {name}: end -->\ny"
+                       for name, rows in (("a", "kept"), ("b", "old"), ("c", "kept")))
+        self.assertEqual(record.with_table(text, "b", "new"), text.replace("old", "new"))
         with self.assertRaises(ValueError):
-            record.with_summary("x", "new")
+            record.with_table(text, "d", "new")
+
+    def test_the_page_of_results_has_a_place_for_each_table(self):
+        page = pathlib.Path(record.RESULTS).read_text(encoding="utf-8")
+        for name in ("overview", "servers"):
+            self.assertIn("\nnew rows\n", record.with_table(page, name, "new rows"))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// Holds the invariants of docs/reliability.md against what happens: some at once, the others when a
-// history has come to its end.
+// Holds the invariants of tests/faults/README.md against what happens: some at once, the others
+// when a history has come to its end.
 #pragma once
 
 #include "lib/model/history/move_history.h"

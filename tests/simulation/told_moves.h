@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
-// I10 of docs/reliability.md: the history of moves, held against the writers that there really
+// I10 of tests/faults/README.md: the history of moves, held against the writers that there really
 // were.
 #pragma once
 
