@@ -222,7 +222,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ with $labels.cluster }}{{ . }}: {{ end }}The server on {{ $labels.host }} does not accept the login of mmm_monitor"
+          summary: "{{ with $labels.cluster }}{{ . }}: {{ end }}The server on {{ $labels.host }} does not accept the monitoring account"
           description: "The server is down, has too many connections, or its account differs from /etc/mmm-ha/monitor.cnf."
 
       - alert: MmmPassive

@@ -298,7 +298,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, resource: mysql, host: M2}
             exp_annotations:
-              summary: "The server on M2 does not accept the login of mmm_monitor"
+              summary: "The server on M2 does not accept the monitoring account"
               description: "The server is down, has too many connections, or its account differs from /etc/mmm-ha/monitor.cnf."
   - name: a writer whose other master is off is not accused
     interval: 15s
