@@ -17,11 +17,9 @@ Run *mmm_backup* as root on the host to back up. The server keeps running. Maria
 8.0.17 and later by CLONE, and older MySQL by XtraBackup. Each backup is a directory with the time in its name. Its file
 _about_ names the last transaction in the backup. A failed backup leaves nothing behind.
 
-The primary is backed up only with *--writer*. Otherwise the command does nothing there, and names another host.
+On success the command prints one line.
 
-On success the command prints one line. *mmm_restore*(8) restores the data.
-
-The command goes on when its terminal is closed, and then writes its result to the system log. Ctrl-C cancels it.
+If its terminal closes, the command continues and reports to the system log. Ctrl-C cancels it.
 
 # OPTIONS
 
@@ -46,7 +44,8 @@ The command goes on when its terminal is closed, and then writes its result to t
 
 *--keep* _N_
 	After the backup, keeps only the last _N_ backups, the backups that they build on, and the archived logs that they
-	need. Renamed backups and those of other clusters stay. A partial backup never displaces a whole one.
+	need. Renamed backups and those of other clusters stay. A partial backup never displaces a whole one. The backup with the
+	latest data also stays, if newer ones come from a lagging replica.
 
 *--if-spared*
 	Backs up only if this host is the best one for the job: a slave that is ONLINE, else the master that is not the
@@ -55,7 +54,7 @@ The command goes on when its terminal is closed, and then writes its result to t
 	service, the command fails on every host.
 
 *--writer*
-	Backs up even if this host is the primary.
+	Allows a backup of the primary. Otherwise the command does nothing there, and names another host.
 
 *--verify* [_BACKUP_]
 	Tests the last backup with its archived logs, or _BACKUP_ alone. Restores it into a temporary directory, starts a private

@@ -12,8 +12,7 @@ mmm_clone - rebuild a host with the data of another host
 
 # DESCRIPTION
 
-*mmm_clone* rebuilds a host that is new, has lost its data, or is quarantined. Run it on any node of the cluster. At the end
-_HOST_ replicates from the primary, and is ONLINE.
+*mmm_clone* rebuilds a new, damaged or quarantined host as an ONLINE replica. Run it on any node.
 
 The primary and the other hosts keep running. The source of the copy is a healthy slave, else the other master, else the
 primary. The data is copied by *mariadb-backup*(1), MySQL's CLONE or xtrabackup. The plan names the method, and says if the source's
@@ -37,7 +36,7 @@ Each host accepts only the certificate that the other one has made for this tran
 port 9989 (*--port*). MySQL's CLONE uses the database's port instead, encrypted. CLONE needs the plugin *clone* on the source, and
 BACKUP_ADMIN for the agent's account there; *mmm_clone* says so when one is missing.
 
-*mmm_clone* itself only shows the progress. The same command shows it again on any node, and so do _show_ and _why_ of
+*mmm_clone* itself only shows the progress, on any node. So do _show_ and _why_ of
 *mmm_control*(8). Ctrl-C rolls the transfer back; a closed terminal does not. The transfer survives a pause of the network or of a disk
 of up to five minutes, and waits for a server's shutdown for as long as that makes progress.
 
@@ -77,6 +76,8 @@ of up to five minutes, and waits for a server's shutdown for as long as that mak
 *--auto*
 	With _rebuild=auto_, the agent of a broken host starts this on that host. It rebuilds the host once the primary is known
 	to have the host's transactions, and the copy would do no harm. _mmm_control why_ shows what it waits for.
+	A failed or cancelled copy is repeated until you set _rebuild=manual_. To start over with empty servers on all hosts, remove the
+	node attribute mmm-taken-over-RESOURCE from the masters.
 
 MySQL-MMM's options are accepted too. Run the command on the host to rebuild, and name the source with *--host* _HOST_.
 *--clone-mode*, *--copy-method*, *--dest-dir* and *--config* are ignored, with a note.
@@ -94,13 +95,6 @@ MySQL-MMM's options are accepted too. Run the command on the host to rebuild, an
 
 /var/lib/mmm-ha/archive
 	The end of the binary log of a quarantined host, or of a former primary that has not replicated since, with the transactions that only that host had.
-
-# EXAMPLE
-
-```
-# mmm_clone --dry-run slave1
-# mmm_clone slave1
-```
 
 # SEE ALSO
 

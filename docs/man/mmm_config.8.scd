@@ -7,29 +7,26 @@ mmm_config - set up a cluster from cluster.conf, or from MySQL-MMM's configurati
 # SYNOPSIS
 
 *mmm_config* new --masters _NAME=ADDRESS_,... [--slaves _NAME=ADDRESS_,...] [--writer _ADDRESS_] [--readers _ADDRESS_,...] [_OPTION_]...++
-*mmm_config* new [--config-dir _DIRECTORY_] [--cluster _NAME_] [_OPTION_]...++
-*mmm_config* plan [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_] [--this-host|_REPORT_...]++
-*mmm_config* host [--yes|--dry-run] [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* cluster [--yes|--dry-run] [--json] [--keep-nodes] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* new [_FILES_] [_OPTION_]...++
+*mmm_config* plan [--json] [_FILES_] [--this-host|_REPORT_...]++
+*mmm_config* host [--yes|--dry-run] [--json] [_FILES_]++
+*mmm_config* cluster [--yes|--dry-run] [--json] [--keep-nodes] [_FILES_]++
 *mmm_config* check [--json] [_FILE_|_DIRECTORY_]...++
-*mmm_config* pcs|crmsh|cib [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* diff [--json] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
-*mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--this-host] [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* pcs|crmsh|cib [_FILES_]++
+*mmm_config* haproxy [--bind _ADDRESS_] [--writer-port _PORT_] [--reader-port _PORT_] [--health-port _PORT_] [_FILES_]++
+*mmm_config* diff [--json] [_FILES_]++
+*mmm_config* apply [--yes|--dry-run] [--json] [--wait [--timeout _SECONDS_]] [--fencing-later] [--this-host] [_FILES_]++
 *mmm_config* alerts|leave [--yes|--dry-run] [--json]++
-*mmm_config* credentials --output _FILE_ [--config-dir _DIRECTORY_] [--cluster _NAME_]++
+*mmm_config* credentials --output _FILE_ [_FILES_]++
 *mmm_config* grants --server _SERIES_ [--agent-user _NAME_] [--replication-user _NAME_] [--monitor-user _NAME_] [--from _ADDRESSES_] [--existing]++
 *mmm_config* grants --table++
-*mmm_config* directives++
-*mmm_config* variables++
-*mmm_config* help++
-*mmm_config* --version
+*mmm_config* directives|variables|help|--version
 
 # DESCRIPTION
 
 *mmm_config* sets up a Pacemaker cluster from a list of its hosts and addresses. That is /etc/mmm-ha/cluster.conf, which *new*
-writes, or the files of MySQL-MMM. *host*, *cluster* and *apply* show their plan and ask once. They can be run again, and keep a
-copy of each file that they replace. *diff* and *apply* need a running cluster on this host. *apply* needs pcs only to add or
+writes, or the files of MySQL-MMM. *host*, *cluster* and *apply* show their plan and ask once. They keep a
+copy of each replaced file; after an interruption, run them again. *diff* and *apply* need a running cluster on this host. *apply* needs pcs only to add or
 remove a host.
 
 MMM's files are mmm_mon.conf and mmm_agent.conf with what they include, usually mmm_common.conf. A contradiction between them is
@@ -40,6 +37,8 @@ As in MMM, the files are searched for in /etc, /etc/mmm and /etc/mysql-mmm, and 
 that everybody may read or write are refused.
 
 # OPTIONS
+
+_FILES_ stands for *--config-dir* and *--cluster*.
 
 *--config-dir* _DIRECTORY_
 	The directory of the configuration files and of the files that they include.
@@ -59,7 +58,7 @@ that everybody may read or write are refused.
 
 *new*
 	Writes cluster.conf with new passwords, readable by root only. Without *--masters* it converts MMM's files, with their
-	accounts. Every host needs the same file. If the file exists, its passwords and its cluster_name are kept, and so is a copy.
+	accounts. If the file exists, its passwords and its cluster_name are kept, and so is a copy.
 
 	*--masters*, *--slaves* _NAME=ADDRESS_,...
 		The hosts, by their host names, with their own addresses.
@@ -128,6 +127,9 @@ that everybody may read or write are refused.
 	the user hacluster. Then it runs the agent's preflight on this and the other servers, and names each fault. The server's
 	data is not changed. If cluster.conf has new passwords, the accounts get them.
 
+	MySQL's clients report an unreadable secrets.cnf to other users, but still work. Debian's MySQL package cannot be configured while
+	the cluster's server runs: use *mmm_control restart --pause*, then *apt-get --fix-broken install*.
+
 	A server that has tables, a source or replicas is in use. It keeps its role, its server_id and its unit until *apply*, and is
 	restarted only for what cannot wait, such as a binary log.
 
@@ -154,6 +156,8 @@ that everybody may read or write are refused.
 *pcs*, *crmsh*, *cib*
 	Prints the cluster's configuration: as commands of *pcs*, as lines of *crm configure*, or as the configuration
 	section of the CIB. The first two are for a cluster without these resources. The output has no passwords.
+	On RHEL and Fedora, a resource that you write yourself needs config=/etc/my.cnf and socket=/var/lib/mysql/mysql.sock, and with
+	Oracle's packages binary=/usr/sbin/mysqld.
 
 *haproxy*
 	Prints a whole haproxy.cfg: one port that leads to the primary, and one for reads. It asks *mmm_health*(8) on each host.
@@ -167,7 +171,8 @@ that everybody may read or write are refused.
 *diff*
 	Shows what *apply* has left to do on the hosts, and in the running cluster: "+" for an addition, "-" for a removal, and "~" for a new value.
 	Lines with "stays:" name what is kept although the files lack it. Other parameters, the times of operations and other
-	resources are not compared.
+	resources are not compared. If you delete durability, without_replica, rebuild, max_silence, mysql_binary, mysql_datadir or
+	mysql_socket from cluster.conf, its value stays.
 
 	*--json*
 		Prints an object with _differs_ (true or false) and the lists _changes_, _notes_ (what stays) and _obstacles_ (what
@@ -177,6 +182,8 @@ that everybody may read or write are refused.
 	Makes all hosts and the cluster match /etc/mmm-ha/cluster.conf. If *ssh*(1) reaches all hosts that are up, it shows the plan
 	of all of them, asks once, copies the files of /etc/mmm-ha to them, and runs *host* and *cluster* where needed. It refuses on
 	a host that has missed an earlier change, and while another *apply* runs. A cluster.conf with *include* or *this* is not copied to other hosts.
+	Nor are \*.pem files. Except for cluster.conf, a file that you have changed or removed on a host is left alone there. *apply* also
+	copies /etc/cron.d/mmm-backup, and enables the mmm-ha units that are enabled here.
 
 	It then makes the changes that *diff* shows, in one transaction. For a parameter that the agent cannot reload, it first
 	restarts the servers one after the other, with one switchover. A cluster with three nodes and no fencing device, or with a watchdog, gets the device
@@ -193,8 +200,7 @@ that everybody may read or write are refused.
 	stopped, leaves the cluster, and keeps its data. That is refused for the primary, for this host, and for the last replica with
 	durability=lossless. No other server restarts. A new machine with the name of a lost host joins in the same way.
 
-	A change that needs other steps first is refused with these steps: for instance a host's address or a quorum device.
-	After an interruption, run *apply* again to continue.
+	A change that needs manual steps, such as a host's address, is refused with these steps.
 
 	*--this-host*
 		Uses no ssh, and changes only the cluster's configuration.
@@ -217,34 +223,33 @@ that everybody may read or write are refused.
 
 *leave*
 	Hands the servers of all hosts back to systemd, as plain replication from the present primary, and removes the database, its
-	addresses and its alerts from the cluster. Run it on one host, and again after an interruption. It needs no cluster.conf.
+	addresses and its alerts from the cluster. Run it on one host; repeat it if interrupted. It needs no cluster.conf.
 	docs/runbooks.md says what to do before and afterwards.
 
-*credentials*
-	Writes the passwords of agent and replication into the option file that every host needs for itself, usually
-	/etc/mmm-ha/credentials.cnf. The file is replaced atomically, with mode 600. A missing directory is created.
+	To abort while Pacemaker still has the stopped database, run *pcs resource enable mysql-clone*. To return later, run *host*,
+	*cluster* and *apply*; writes stop from *host* on the primary until *apply* has finished. Otherwise you can drop the account
+	mmm_agent, and purge the packages unless a device uses fence_mmm. Replication still uses mmm_replication.
 
-	*--output* _FILE_
-		The file to write. Required.
+*credentials*
+	Writes the passwords of agent and replication into the file of *--output*, usually
+	/etc/mmm-ha/credentials.cnf. Every host needs one. The file is replaced atomically, with mode 600. A missing directory is created.
 
 *grants*
-	Prints the SQL that creates the agent's, the replication and the monitoring account, with the least privileges, for one major
-	version. Put quoted passwords in place of the marks in angle brackets, and run the SQL on every host. It stays out of the
-	binary log.
+	Prints SQL that creates the cluster's accounts with the least privileges. Fill in quoted passwords, and run it on every host. It
+	stays out of the binary log.
 
 	*--server* _SERIES_
 		mysql-5.6, mysql-5.7, mysql-8.0, mysql-8.4, mysql-9.7, mariadb-10.5, mariadb-10.11, mariadb-11.8 or
 		mariadb-12.0.
 
 	*--agent-user* _NAME_, *--replication-user* _NAME_
-		The accounts' names, as the parameters of *ocf:mmm:mysql* have them. Default: mmm_agent and
-		mmm_replication.
+		The accounts' names. Default: mmm_agent and mmm_replication.
 
 	*--monitor-user* _NAME_
 		Also creates a monitoring account for *mmm_agentx*(8) and *mmm_metrics*(8), usually mmm_monitor.
 
 	*--from* _ADDRESSES_
-		The addresses of the cluster's hosts, with commas between them. Without it the statements have a placeholder.
+		The hosts' addresses, separated by commas. Default: a placeholder.
 
 	*--existing*
 		The accounts exist already, for example from MMM. They only get the privileges that they lack.
@@ -263,28 +268,8 @@ that everybody may read or write are refused.
 
 # WHAT BECOMES OF THE FILES
 
-[[ *In MMM's files*
-:[ *In the cluster*
-|  hosts
-:  nodes of the same names; their addresses in the parameter host_map
-|  mode master, hosts of the writer's role
-:  parameter masters
-|  active_master_role
-:  an address with the promoted server
-|  other exclusive roles
-:  an address on a host that is ONLINE, which it does not leave without need
-|  balanced roles
-:  a clone of addresses, spread over the hosts that are ONLINE
-|  hosts of a role
-:  constraints mmm-hosts-ROLE-HOST that keep it off all other hosts
-|  prefer
-:  a constraint mmm-prefer-ROLE
-|  users, ports, times and counts
-:  parameters of *ocf:mmm:mysql*
-|  passwords
-:  the file of *credentials*
-|  everything else
-:  a warning that names the replacement
+Hosts become nodes of the same names, and each role becomes a VIP resource with the constraints mmm-hosts-ROLE-HOST and
+mmm-prefer-ROLE. *directives* lists the rest.
 
 A value that the files do not set gets the agent's default. The exception is auto_set_online, which gets MMM's default 0:
 hosts that come back wait for *mmm_control set_online*.
@@ -306,20 +291,12 @@ hosts that come back wait for *mmm_control set_online*.
 
 # EXAMPLE
 
-Three hosts, empty or in use. With MMM's files, *new* needs no options.
-
 ```
 # mmm_config new --masters M1=192.168.0.65,M2=192.168.0.66 --slaves slave1=192.168.0.67 --writer 192.168.0.70
 # mmm_config apply
 ```
 
-Without ssh between the hosts, these commands follow *new*:
-
-```
-# mmm_config host          # on each host, with the same /etc/mmm-ha/cluster.conf
-# mmm_config cluster       # on one
-# mmm_config apply
-```
+Without ssh, copy cluster.conf and run *host* on each host, then *cluster* and *apply* on one.
 
 # SEE ALSO
 

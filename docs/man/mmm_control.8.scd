@@ -11,8 +11,8 @@ mmm_control - show and control a MySQL or MariaDB cluster of mmm-ha
 
 # DESCRIPTION
 
-*mmm_control* has the commands of MySQL-MMM's program of that name, and more commands. Its output is MMM's, except as
-docs/migration.md lists. Like MMM, it calls the primary the _writer_. It works on
+*mmm_control* extends MySQL-MMM's program of that name; docs/migration.md lists the differences in its
+output. Like MMM, it calls the primary the _writer_. It works on
 every node of a Pacemaker cluster that runs the resource agents *ocf:mmm:mysql* and *ocf:mmm:vip*. It keeps no state:
 it reads the cluster's configuration and status, and acts through Pacemaker. Root and the group haclient may use it;
 docs/privileges.md says which commands need root.
@@ -25,7 +25,7 @@ docs/mysql.md explains the host states, the modes, a preferred host, and the ste
 @_name_ chooses the database resource where a cluster has several: the id of the primitive or of its
 clone. The name of the cluster itself is accepted as well. A role that is tied to no database is shown with each.
 
-With the package bash-completion, Tab completes commands, hosts, roles, addresses and checks.
+The package bash-completion completes commands and their arguments.
 
 # COMMANDS
 
@@ -41,7 +41,8 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	each second, or each _seconds_.
 
 	The forecast has the limits of *plan lose*. *status* warns of an old backup only where backups are set up, and can say OK
-	although the last comparison is old or missing.
+	although the last comparison is old or missing. MAINTENANCE becomes a warning when an action fails, a start takes ten
+	minutes, or the server has been down for an hour.
 
 *status* *--check*
 	Answers as a plugin of Nagios or Icinga: one line, and the exit status 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).
@@ -54,8 +55,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 *show* [*--json*|*--watch* [_seconds_]]
 	One line per host: name, address, master or slave, state, and its roles. Warnings come first, in lines that
 	begin with "# Warning:". A lost host keeps its roles until it is fenced, because it may still use its addresses.
-	*--json* prints one line of JSON instead. *--watch* prints the list again whenever it has changed, until Ctrl-C, and checks
-	each second, or each _seconds_.
+	*--watch* checks each second, or each _seconds_, and prints the list whenever it has changed.
 
 *checks* [*--json*] [_host_|all [_check_|all]]
 	The results of the checks _ping_, _mysql_, _rep_threads_ and _rep_backlog_ on one host or all of
@@ -107,12 +107,13 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	  switchover would kill its session;
 	- commits wait for a replica and none is connected, or the target's promotion would be refused.
 
-	*--cold* does not wait for the next primary to warm its buffer pool. *move_role*, *set_offline*, *restart* and *drill* have
-	this option too.
+	*--cold*, also in *move_role*, *set_offline*, *restart* and *drill*, skips warming the next primary's buffer pool.
 
 	*--now* skips the checks of the servers, and the warming. The new primary still applies all of the old primary's transactions
 	first; if it cannot, the parameter _durability_ decides whether it is promoted. A primary that does not let the agent in is
 	killed, as in a failover; with durability=available that can lose its last commits.
+
+	Switch over before *pcs node standby* on the primary's host, or clients also wait for the server's shutdown.
 
 *move_role* [*--now*|*--force*] [*--cold*] _role_ _host_
 	Moves an exclusive role to a host, or takes a balanced role off it. For the role writer this is *switchover* in MMM's words,
@@ -153,7 +154,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	Both wait for the new state, or report why it was not reached. After a time-out the request stays in effect.
 
 *mode* [*--json*]
-	Prints ACTIVE, MANUAL, WAIT or PASSIVE; docs/mysql.md explains the modes.
+	Prints ACTIVE, MANUAL, WAIT or PASSIVE.
 
 *set_active*, *set_manual*, *set_passive*
 	Switch the mode: to automatic failover; to a primary that stays where it is, also when it fails; or to a cluster that changes
@@ -192,7 +193,7 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 	the primary's host rebooted by the cluster's fencing, so the cluster services must start at boot. Lease fencing restarts
 	only the server. Both count towards the old primary's _flap_count_.
 
-	The test client writes 50 rows a second into the table mmm_drill, which it drops at the end; docs/runbooks.md has its account.
+	The test client writes 50 rows a second into the table mmm_drill, which it drops at the end.
 	It reconnects at once, so an application that waits on its old connections sees a longer interruption.
 
 ## Checking and rescuing data
@@ -255,6 +256,9 @@ With the package bash-completion, Tab completes commands, hosts, roles, addresse
 
 *promote* [*--json*] _host_
 	Prints why the promotion of the host is refused. Changes nothing.
+
+	To move a data directory without causing a refusal, shut the server down cleanly and copy the binary logs too. They must not be
+	encrypted.
 
 *promote --accept-loss* _host_
 	Overrides a refused promotion. The transactions that the refusal names are lost. Prints the refusal, makes the cluster try
@@ -362,24 +366,13 @@ _/var/lib/mmm-ha/mysql-RESOURCE.history_
 	The history of switchovers and failovers, one line an entry, kept by the agent of each node.
 
 _/etc/mmm-ha/credentials.cnf_
-	Passwords with which *move_role* and *plan* ask the servers, as the agent does; see the parameter
-	credentials of *ocf_mmm_mysql*(7).
+	The agent's passwords, which *move_role* and *plan* also use; see _credentials_ in *ocf_mmm_mysql*(7).
 
 _/etc/mmm-ha/drill.cnf_
 	The account of the drill's test client, mode 600: [client] with user, password and database, perhaps
 	host, port, ssl-ca, ssl-cert and ssl-key. docs/runbooks.md has its privileges.
 
-# EXAMPLES
-
-```
-# mmm_control show
-  M1(192.168.0.65) master/ONLINE. Roles: reader(192.168.0.72), writer(192.168.0.70)
-  M2(192.168.0.66) master/ONLINE. Roles: reader(192.168.0.71)
-  slave1(192.168.0.67) slave/ONLINE. Roles: reader(192.168.0.73)
-
-# mmm_control move_role writer M2
-OK: Role 'writer' has been moved from 'M1' to 'M2'. Now you can wait some time and check new roles info!
-```
+# EXAMPLE
 
 In a script:
 

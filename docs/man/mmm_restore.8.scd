@@ -22,20 +22,25 @@ from the primary again. It is kept until *--remove-old* if there was no primary 
 first two cases that *mmm_clone*(8) lists.
 
 The archived logs are applied to the backup: all of them, or up to a point in time or a transaction. A missing transaction or a
-damaged file is reported before anything is changed.
+damaged file is reported before anything is changed. The archive's segments, up to 4320 a day, are fetched one at a time. From an
+object store this can take longer than the backup.
+
+A table with a DATA DIRECTORY is restored into the main data directory. Separate disks for redo, undo or system tablespaces need
+room for the old and the new files.
 
 The restored data gets the cluster's current accounts and passwords, and is tested with them before it replaces anything. The accounts
-of removed hosts are dropped. *--dest-dir* leaves the accounts as they were.
+of removed hosts are dropped. mmm-ha's accounts for other addresses, such as a second site's, are copied from a running server. If
+none runs, load *mmm_site grants* again.
+*--dest-dir* leaves the accounts as they were.
 
 Without *--cluster* the command refuses to run on the primary. It also refuses to go back in time while another host is the primary,
 because replication would bring this host to the present again.
 
-The command goes on when its terminal is closed, and then writes its result to the system log; only *--serve* ends. It waits for a
+If its terminal closes, the command continues and reports to the system log; only *--serve* ends. It waits for a
 server's shutdown for as long as that makes progress.
 
-After any interruption, run the command again. If the exchange of the data was interrupted, the server does not start. The next
-*mmm_restore* on the host then finishes the exchange, whatever its options are. If the exchange was complete, *mmm_restore* names the
-command that lets the server start.
+After any interruption, run the command again. An interrupted exchange of the data keeps the server from starting, until any
+*mmm_restore* finishes it. After a complete exchange, *mmm_restore* names the command that starts the server.
 
 # OPTIONS
 
