@@ -115,8 +115,8 @@ std::vector<Rule> drift_rules()
         {"settings_differ",
          Weight::advice,
          check_drift,
-         "A [setting](reference.md#warned-of-when-the-hosts-differ) that changes results or "
-         "limits differs between the hosts, and none has changed it in the last 15 minutes"},
+         "A [setting](reference.md) that changes results or limits differs between the hosts, and "
+         "none has changed it in the last 15 minutes"},
         {"description_differs",
          Weight::advice,
          check_descriptions,
