@@ -3,6 +3,9 @@
 #
 # For RHEL 9 and 10 (with EPEL, CodeReady Builder and HighAvailability) and Fedora. The split, the files and their modes
 # are those of debian/: tests/packages compares them.
+#
+# To build, run `git archive --prefix=mmm-ha-VERSION/ --output=mmm-ha-VERSION.tar.gz HEAD`, then
+# `rpmbuild -tb mmm-ha-VERSION.tar.gz`. Removing the RPMs leaves /etc/mmm-ha and /var/lib/mmm-ha, which hold passwords.
 
 # Programs only other programs start. Pacemaker configurations name paths below it, so it is the same everywhere.
 %global mmm_libdir %{_prefix}/lib/mmm-ha

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// If kill_host only blocks the network, leave on_program unset and set pcmk_reboot_action=off.
 #include "stonith/fence_actions.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// When its configuration daemon dies, Pacemaker 2.1.5 sometimes does not restart pacemaker-attrd
+// ("Not respawning"). Writes continue, but the host reports nothing until it is rebooted.
 #include "lib/cluster/pacemaker_daemons.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// The acknowledgement is sent through a login to the local server without TLS. If the replication
+// account requires TLS, or tls_* is set, it needs libmariadb (with its headers at build time) or a
+// libmysqlclient that exports mysql_binlog_open (9.7 does, 8.0.33 does not).
 #include "lib/db/late_acknowledgement.h"
 
 #include "lib/base/wait.h"

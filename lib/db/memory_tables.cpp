@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// While a replica waits for its refill it applies in IDEMPOTENT mode, which also skips missing and
+// duplicate rows of other tables.
 #include "lib/db/memory_tables.h"
 
 #include "lib/base/cat.h"

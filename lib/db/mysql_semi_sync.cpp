@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Before MySQL 5.7.23, a former primary's SQL thread can pause for up to 200 ms at a time.
 #include "lib/db/mysql_semi_sync.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// While the owned tables exist, `nft -f` rejects a file that contains them. A saved ruleset with
+// the other mmm_ tables blocks the server's port until the cluster, or an operator, deletes them.
 #include "lib/net/hold_rules.h"
 
 #include "lib/base/cat.h"

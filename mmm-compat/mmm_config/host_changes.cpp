@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Without cluster_password, a host is added by hand: "pcs cluster node add HOST
+// --no-watchdog-validation", "pcs node standby HOST", "mmm_config apply", "mmm_clone HOST".
 #include "mmm-compat/mmm_config/host_changes.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Warming overwrites ib_buffer_pool on both servers. It helps little for a table that was rebuilt
+// on one host only, and not at all for the system tablespace.
 #include "mmm-compat/mmm_control/warm_up.h"
 
 #include "lib/base/cat.h"

@@ -2,6 +2,17 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 // The commands of mmm_site. Each says what it does while it works, and can be typed again after an
 // interruption.
+//
+// booth with an arbitrator at a third site could revoke the ticket of a cut-off site (untested).
+// With booth, do not use `mmm_site promote`; after the ticket has moved, run `mmm_control promote
+// --accept-loss HOST` at the new site.
+//
+// Without mmm_config, a standby needs `pcs resource update mysql source=HOST` and `pcs constraint
+// ticket add mmm-mysql Promoted mysql-clone loss-policy=demote`. If the cluster is to stay
+// writable, run `crm_ticket --ticket mmm-mysql --grant --force` first.
+//
+// `mmm_site grants` does not drop the accounts of a removed host at the other site; the operator
+// must.
 #pragma once
 
 #include "lib/base/result.h"

@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A Unix socket cannot be blocked, so an isolated MariaDB primary disconnects all socket clients if
+// one of them waits for a commit. With a quorum device, a reader can briefly see a killed commit
+// that is then lost.
 #include "ocf-agent/mond/commit_guard.h"
 
 #include "lib/base/cat.h"

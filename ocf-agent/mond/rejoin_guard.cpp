@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A fenced host that reaches only a voter rejoins, and can then stop all writes until the network
+// is repaired.
 #include "ocf-agent/mond/rejoin_guard.h"
 
 #include "lib/base/background.h"

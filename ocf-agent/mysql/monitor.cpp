@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// In maintenance mode Pacemaker 2.1.5 keeps cancelling a monitor with a degraded result, so
+// `crm_resource --wait` never returns. Run `pcs resource cleanup mysql` before the maintenance.
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/log.h"

@@ -1,5 +1,9 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A receiver of SNMPv3 traps ignores a node whose clock was set back by minutes until the clock has
+// caught up.
+//
+// No notification is sent when mmm_control itself refuses a switchover.
 #include "snmp/alert/alert_run.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// In a split cluster each partition sends its own notifications, and the end of a finding of the
+// smaller partition may never be reported.
 #include "snmp/alert/finding_watch.h"
 
 #include "lib/base/log.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A reverse proxy in front of the status page must authenticate users itself, and send `Host:
+// localhost` or an IP address.
 #include "snmp/metrics/status_site.h"
 
 #include "lib/base/cat.h"

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""mmm_control compare beside pt-table-checksum: ten million rows under writes, of which one has lost a bit on one host."""
+"""mmm_control compare beside pt-table-checksum: ten million rows under writes, of which one has lost a bit on one host.
+
+mmm_control compare has its own checksums because pt-table-checksum rounds a FLOAT to six digits, and must write its
+checksums on the replication source."""
 import concurrent.futures
 import secrets
 import tempfile

@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Backup, restore, clone and comparison at one size and at ten times that, each beside the bare tool."""
+"""Backup, restore, clone and comparison at one size and at ten times that, each beside the bare tool.
+
+Most of mmm_clone's overhead is constant: Pacemaker starts the transfer, a temporary server checks the copy, and the
+host rejoins. Only the encryption grows with the data."""
 import contextlib
 import os
 import subprocess

@@ -114,7 +114,7 @@ def a_writer_that_systemd_started_is_killed(site, writes, writer):
     expect_move(site, writes, writer, "failover")
     site.wait_for_servers([writer])
     expect("mariadb.service" not in writer.type(f"cat /proc/{pid_of_server(writer)}/cgroup"), "systemd has started the server again")
-    site.type(writer, "systemctl reset-failed mariadb")  # as docs/migration.md says
+    site.type(writer, "systemctl reset-failed mariadb")  # see lib/tools/setup/host_hand_over.cpp
 
 
 @scenario()
@@ -254,7 +254,7 @@ def the_writer_is_paused_and_resumed(site, writes, writer):
     site.wait_for_servers([writer])
     expect(site.wait_until_online() == other.name, "the fenced host has taken the writer's role back")
     site.type(other, "mmm_control history")
-    site.type(writer, "systemctl reset-failed 'mariadb*'")  # as docs/migration.md says of a server that systemd started
+    site.type(writer, "systemctl reset-failed 'mariadb*'")  # see lib/tools/setup/host_hand_over.cpp
 
 
 @scenario("lost")

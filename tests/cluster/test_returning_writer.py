@@ -93,7 +93,7 @@ class AWriterOfMySQL(MovesOnAServer):
         self.assert_all_alike(run)
 
     def test_2_keeps_what_it_acknowledged_alone(self):
-        self.run_on("M1", "pcs", "resource", "refresh", "mysql")  # "an expired start" in docs/reliability.md
+        self.run_on("M1", "pcs", "resource", "refresh", "mysql")  # see lib/model/cluster/failure_expiry.cpp
         self.wait("settled")
         self.run_on("M1", "pcs", "resource", "update", "mysql", "durability=available")
         self.wait("settled")

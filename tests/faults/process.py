@@ -203,7 +203,7 @@ def kill_the_configuration_daemon(scene):
     except LabError:
         if not scene.shell(host, f"grep -s '{LEFT_DOWN}' /var/log/pacemaker/pacemaker.log || true"):
             raise
-        scene.note(f"{host}: {LEFT_DOWN}")  # Pacemaker 2.1.5; docs/reliability.md
+        scene.note(f"{host}: {LEFT_DOWN}")  # Pacemaker 2.1.5; see lib/cluster/pacemaker_daemons.cpp
         scene.reboot(host)
     scene.wait_for("the cluster at rest", lambda: at_rest(scene), 120)
     scene.wait_back(host)

@@ -43,7 +43,7 @@ bool MysqlDatabase::change_end(const BinaryLog::File& file, std::size_t end, std
     return true;
 }
 
-/// Semi-sync as manual-setup.md has it in the option file.
+/// Semi-sync with the option file of lib/tools/setup/server_settings.cpp.
 void MysqlDatabase::begin_closed(bool /*rolls_back*/)
 {
     semi_sync.replica_enabled = true;

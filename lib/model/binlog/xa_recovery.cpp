@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A crashed primary needs mmm_clone if no replica had received its last XA statement, and on
+// MariaDB also if it crashed in XA COMMIT ... ONE PHASE.
 #include "lib/model/binlog/xa_recovery.h"
 
 #include <utility>

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// If a host loses power just after fencing another, Pacemaker 2.1.5 can later record that fencing
+// as failed ("Requested item has expired"). `pcs stonith history cleanup HOST` clears the warning.
 #include "lib/model/cluster/cluster_fencing.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// `corosync-cmapctl -m stats -C schedmiss` clears the record of stalls, and with it the warning
+// host_stalls.
 #include "lib/model/cluster/cluster_timing.h"
 
 #include "lib/base/cat.h"

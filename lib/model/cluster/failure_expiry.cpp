@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Pacemaker 2.1.5 remembers a failed start after it has expired, and after a parameter change may
+// restart that server repeatedly ("due to resource definition change"). `pcs resource refresh
+// mysql` ends that.
 #include "lib/model/cluster/failure_expiry.h"
 
 #include "lib/base/cat.h"

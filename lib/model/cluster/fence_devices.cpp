@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// A promotion can wait for a fencing device that Pacemaker is starting on another node. A shorter
+// start timeout of the device limits the delay.
 #include "lib/model/cluster/fence_devices.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// The fencing lease does not silence another agent's IP address; the lost host's Pacemaker removes
+// that. A member whose Corosync was stopped to fence it needs `pcs cluster start`.
 #include "lib/model/cluster/lease_fencing.h"
 
 #include "lib/base/cat.h"

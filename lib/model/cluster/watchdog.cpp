@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// The fencing level "watchdog" is built into Pacemaker. Adding it by hand needs --force, and `pcs
+// stonith level verify` wrongly complains about it.
 #include "lib/model/cluster/watchdog.h"
 
 #include "lib/base/cat.h"

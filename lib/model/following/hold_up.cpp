@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// The agent cannot interrupt a large rollback, a change of a non-transactional table, or a long
+// statement on MySQL without GTID. After it has interrupted a statement-logged transaction that
+// mixes InnoDB and MyISAM, the hosts should be compared.
 #include "lib/model/following/hold_up.h"
 
 #include <algorithm>

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// With durability=available, a write on the read-only master in the last seconds before its
+// promotion is not reported.
 #include "lib/model/following/ring_limit.h"
 
 #include "lib/model/gtid/closed_domain.h"

@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// After a failover that leaves no replica, status is only a warning for about 6 s, until commits
+// are seen to wait. MySQL counts one waiting commit per group, so the reported number can be too
+// low.
 #include "lib/model/host/commit_wait.h"
 
 #include "lib/base/cat.h"

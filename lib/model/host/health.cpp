@@ -1,5 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Without a primary the lag is unknown, so checks with lag= fail. Unlike the reader VIPs, /replica
+// does not fall back to lagging hosts.
+//
+// Some balancers, such as the AWS Network Load Balancer, use all hosts when none passes the check.
+// The read-only servers then reject the writes.
 #include "lib/model/host/health.h"
 
 #include "lib/base/cat.h"

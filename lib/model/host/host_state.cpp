@@ -1,5 +1,10 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Unlike in MMM, a host that returns from HARD_OFFLINE always enters AWAITING_RECOVERY,
+// auto_set_online also ends flapping, and unknown lag does not count as no lag.
+//
+// A failed or lagging replica keeps its state when the writer dies, whereas MMM sets it ONLINE and
+// so could promote the replica with the oldest data.
 #include "lib/model/host/host_state.h"
 
 #include "lib/base/cat.h"

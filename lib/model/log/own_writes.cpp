@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// After mmm_clone on Ubuntu, debian-sys-maint has the source host's password, so
+// /etc/mysql/debian.cnf must be copied from that host.
 #include "lib/model/log/own_writes.h"
 
 #include "lib/base/cat.h"

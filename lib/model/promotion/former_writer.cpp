@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Pacemaker erases a host's history when it rejoins. If the fenced primary rejoins during the
+// promotion, nothing shows that it was fenced, so the promotion is refused and retried some seconds
+// later.
 #include "lib/model/promotion/former_writer.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// After the refusal "was not read to its end", RESET SLAVE ALL is safe only if other hosts have all
+// transactions of this relay log.
 #include "lib/model/promotion/obstacles.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// After the refusal "has seen no writer since it joined the cluster", forcing the promotion is safe
+// only if the other host has written nothing since this node left.
 #include "lib/model/promotion/proof.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// On MySQL 5.7 the workers do not keep the commit order, so a reader can see concurrent
+// transactions in another order than the primary committed them.
 #include "lib/model/server/applier_settings.h"
 
 #include "lib/base/cat.h"

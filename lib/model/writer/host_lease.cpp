@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// If membership changes while mmm_mond is down for a whole fencing lease, the host assumes that it
+// was fenced, and its server restarts. If a primary that was isolated in maintenance returns after
+// a failover, Pacemaker restarts the writer VIP, which interrupts writes for some seconds.
 #include "lib/model/writer/host_lease.h"
 
 #include "lib/base/cat.h"

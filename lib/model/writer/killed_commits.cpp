@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// MariaDB on an overloaded host can count a commit just after its acknowledgement, which looks like
+// a killed commit. Failover is then blocked until a replica answers, usually within seconds.
 #include "lib/model/writer/killed_commits.h"
 
 #include <algorithm>

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// On MariaDB and before MySQL 8, --to-time goes by the start of a transaction's last statement, not
+// by its commit.
 #include "lib/tools/copies/replay.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,11 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Until its first restart, a server that was taken over still belongs to its masked systemd unit.
+// If it crashes, the cluster restarts it, and systemd lists the unit as failed until `systemctl
+// reset-failed mariadb` is run.
+//
+// A VIP of MMM or keepalived is lost if its host reboots after that manager was stopped and before
+// `apply` has finished.
 #include "lib/tools/setup/host_hand_over.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Without ssh, a new host does not inherit plugins or files that it lacks, nor options that SHOW
+// VARIABLES does not show.
 #include "lib/tools/setup/inherited_settings.h"
 
 #include "lib/base/cat.h"
@@ -17,7 +19,7 @@ namespace mmm::config_tool {
 
 namespace {
 
-/// The beginnings of the names. docs/installation.md has the same list in words.
+/// The beginnings of the names. docs/installation.md sums up this list.
 constexpr std::string_view of_one_host =
     "hostname report_ admin_address extra_port mysqlx_bind_address mysqlx_port mysqlx_socket "
     "basedir plugin_dir lc_messages_dir character_sets_dir log_bin_basename log_bin_index "

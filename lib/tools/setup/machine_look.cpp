@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// RHEL needs 9.3 or later, because earlier kernels cannot reset clients' connections.
 #include "lib/tools/setup/machine_look.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// MariaDB refuses TLS 1.1 and older, so an old client that uses TLS whenever it is offered must be
+// told to use none.
 #include "lib/tools/setup/server_certificate.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Early MySQL 5.7 releases, such as 5.7.20, need thread_cache_size = 0, or a new connection can
+// hang a shutdown. mmm_config does not set it.
 #include "lib/tools/setup/server_settings.h"
 
 #include "lib/base/cat.h"

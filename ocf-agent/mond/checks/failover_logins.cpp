@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// The logins are tested as root, so they do not show whether the server's account can read the TLS
+// files.
 #include "ocf-agent/mond/checks/failover_logins.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// For up to 30 s after all node attributes were removed, a lossless failover needs all masters to
+// answer. A renamed resource starts without records, and forgets set_offline.
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 
 #include "lib/base/cat.h"

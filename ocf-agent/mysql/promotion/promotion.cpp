@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// If the candidate's disk fails during its promotion, the promotion fails and a later one succeeds
+// without loss. The history may skip a number.
 #include "ocf-agent/mysql/promotion/promotion.h"
 
 #include "lib/base/cat.h"

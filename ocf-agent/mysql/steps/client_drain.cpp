@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Clients on a cluster host that do not use a VIP are not drained; their next write can get error
+// 1290 or 1792.
 #include "ocf-agent/mysql/steps/client_drain.h"
 
 #include "lib/base/cat.h"

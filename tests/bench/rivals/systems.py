@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""mmm-ha and its rivals, each on three hosts of a lab. All sync each commit to InnoDB's log and the binary log."""
+"""mmm-ha and its rivals, each on three hosts of a lab. All sync each commit to InnoDB's log and the binary log.
+
+Galera's switchover is a shutdown of the client's server."""
 import contextlib
 import json
 import os

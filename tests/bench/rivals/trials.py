@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What one fault costs the client of a system, and how many transactions the system takes."""
+"""What one fault costs the client of a system, and how many transactions the system takes.
+
+A draining proxy could spare the other systems their failed requests in a switchover."""
 import contextlib
 import math
 import os

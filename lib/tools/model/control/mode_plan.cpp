@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// If a switchover is killed in MANUAL mode, the primary can fail over between the two hosts until
+// set_manual is run again.
 #include "lib/tools/model/control/mode_plan.h"
 
 #include "lib/base/cat.h"

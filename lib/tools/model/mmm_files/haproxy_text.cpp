@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// Right after its own start, HAProxy may send writes to a read-only server (error 1290). A
+// switchover does not drain the connections of an HAProxy that runs on a database host. Raise
+// `timeout connect` if the round trip to the servers approaches 100 ms.
 #include "lib/tools/model/mmm_files/haproxy_text.h"
 
 #include "lib/base/cat.h"

@@ -1,5 +1,12 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+// migration-threshold=1 makes the first failure of the primary a failover, not a restart in place.
+// symmetrical=false lets a demoted server close its connections while its VIP still answers, so
+// clients get an error at once. resource-stickiness=0 lets reader VIPs spread onto a returning
+// host, and clone-node-max lets one host hold them all.
+//
+// If both masters fail within seconds, Pacemaker 2.1.5 may give the slave's clone instance to a
+// returning master and restart the slave, which delays writes by some seconds.
 #include "lib/tools/model/mmm_files/mmm_cluster_plan.h"
 
 #include "lib/base/cat.h"

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 ---
+# On hosts without the packages, --check reports only the packages.
+# New server settings take effect after `mmm_control restart --all`.
 - name: Set up mmm-ha
   any_errors_fatal: true
   block:

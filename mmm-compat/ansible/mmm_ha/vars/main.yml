@@ -7,6 +7,7 @@ mmm_ha_first: >-
   {{ mmm_ha_hosts | map('extract', hostvars) | selectattr('mmm_ha_present.stat.exists')
      | map(attribute='inventory_hostname') | first | default(mmm_ha_hosts[0]) }}
 # The wanted cluster.conf is made here, so that check mode can plan with it.
+# A failed play leaves this draft behind, readable by root only.
 mmm_ha_draft: /run/mmm-ha-ansible
 mmm_ha_mode: "--json {{ '--dry-run' if ansible_check_mode else '--yes' }}"
 mmm_ha_files: "--config-dir {{ mmm_ha_draft if ansible_check_mode or inventory_hostname not in mmm_ha_hosts else '/etc/mmm-ha' }}"
