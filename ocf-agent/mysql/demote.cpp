@@ -140,9 +140,9 @@ void note_cause(const ocf::Call& call, const Settings& settings)
              "found that somebody had set its server read-only",
              true});
     } else if (!find_server(settings)) {
-        note_event(resource, {0, node, "found that its server had ended"});
+        note_event(resource, {0, node, "detected that its server was down"});
     } else if (!reason.empty()) {
-        note_event(resource, {0, node, cat("gives the writer role up: ", reason)});
+        note_event(resource, {0, node, cat("gave up the writer role: ", reason)});
     }
 }
 

@@ -123,7 +123,7 @@ class Why(MovesOnAServer):
             number = json.loads(self.control("history", "--json", "--last", "1"))["moves"][0]["number"]
             return self.control("history", str(number))
         self.wait_for(story, lambda: re.search(
-            rf"(?s){other}: found that its server had ended.*{writer}: took over from {other} in a failover.*"
+            rf"(?s){other}: detected that its server was down.*{writer}: took over from {other} in a failover.*"
             rf"{other}: replicates from {writer}", story()))
 
     def test_without_writer_or_quorum_it_says_why(self):

@@ -458,7 +458,7 @@ const std::array server_metrics{
     Metric{
         "mmm_server_answers",
         "host",
-        "1 when the server accepted the login of mmm_monitor; no sample where there is no such "
+        "1 when the server accepted the monitoring login; no sample where there is no such "
         "account.",
         [](const SnapshotHost& each, Samples& out) {
             if (each.answers) {
