@@ -112,7 +112,7 @@ def is_found_to_differ(scene, node, words):
     scene.wait(f"writer={scene.other}")
     scene.finds("data_differs", node, words, within=120)
     assert not scene.readers_of(node)
-    scene.run_on(scene.other, "mmm_clone", node, within=300)
+    scene.follow_advice(node)
 
 
 @scenario(moves=1, longest=4, restarts=1)

@@ -293,7 +293,7 @@ def crash_and_clone_the_replicas(scene):
     scene.wait(f"writer={scene.writer_}")
     scene.writes_go_on()
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+        scene.follow_advice(node)
     scene.why_is_silent_on("binary log")
 
 

@@ -129,10 +129,10 @@ def idle_tables_do_not_delay_a_crashed_host(scene, count=2000):
     """The writer is killed beside thousands of MyISAM tables that nobody has written to since they were closed."""
     script = "".join(f"CREATE DATABASE IF NOT EXISTS idle{number // 10}; CREATE TABLE idle{number // 10}.t{number} "
                      "(id INT PRIMARY KEY) ENGINE=MyISAM SELECT 1 AS id;\n" for number in range(count))
-    pathlib.Path(scene.root(scene.writer_, "/run/idle.sql")).write_text(script, encoding="utf-8")
+    pathlib.Path(scene.root(scene.writer_, "/run/idle.sql")).write_text(
+        f"{script}CREATE DATABASE idle{count // 10}", encoding="utf-8")
     scene.shell(scene.writer_, "mysql </run/idle.sql", within=count)
-    last = f"idle{(count - 1) // 10}.t{count - 1}"
-    on_all_hosts(scene, f"SELECT COUNT(*) FROM {last}", "1", within=count)
+    on_all_hosts(scene, f"SHOW DATABASES LIKE 'idle{count // 10}'", f"idle{count // 10}", within=count)
     for node in scene.nodes:
         scene.sql(node, "FLUSH LOCAL TABLES")
     began = time.monotonic()

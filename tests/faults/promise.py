@@ -277,7 +277,7 @@ def a_dump_sets_gtid_purged(scene):
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "GTID_PURGED" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+        scene.follow_advice(node)
     scene.why_is_silent_on("GTID_PURGED")
     scene.move_to(scene.other)
 
@@ -293,7 +293,7 @@ def the_writers_log_is_reset(scene):
     reply = scene.shell("slave1", f"mmm_control move_role writer {scene.other} 2>&1 || true")
     assert "ERROR" in reply and scene.writer() == scene.writer_, reply
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+        scene.follow_advice(node)
     scene.why_is_silent_on("no longer in the writer's binary log")
     scene.start_client()
 

@@ -173,7 +173,7 @@ def a_log_that_a_replica_needs_is_purged(scene):
     kept_apart(scene, "slave1", 120)
     scene.writes_go_on()
     scene.note(f"slave1: {scene.attribute('slave1', 'mmm-reason-mysql')}")
-    scene.run_on(scene.writer_, "mmm_clone", "slave1", within=300)
+    scene.follow_advice("slave1")
 
 
 def purged(scene, node):
@@ -264,7 +264,7 @@ def the_ring_closes_after_a_clone(scene):
     scene.sql(writer, "DELETE FROM app.plain WHERE id = 1")
     kept_apart(scene, other)
     scene.writes_go_on()
-    scene.run_on(writer, "mmm_clone", other, within=300)
+    scene.follow_advice(other)
     scene.wait_until_whole()
     # A receiver that is refused runs for a moment at each try. Only a statement that arrives proves the ring.
     scene.sql(other, "ANALYZE TABLE app.writes")

@@ -369,8 +369,7 @@ class Scene(LabCluster):
         flapping = self.reason_code(node) == "flapping"
         if flapping:
             self.were_set_online.append(node)
-            with contextlib.suppress(LabError):
-                self.control("set_online", node)
+            self.follow_advice(node, "set_online")
         return flapping
 
     def forget_flaps(self):
@@ -402,15 +401,23 @@ class Scene(LabCluster):
             self.found_apart.append((node, self.reason_code(node)))
             self.note(f"{node} kept apart: {self.attribute(node, 'mmm-reason-mysql')}")
 
+    def follow_advice(self, node, word="mmm_clone"):
+        """Runs the command with this word that `status` advises for the host. It must not refuse (I15)."""
+        def advice():
+            findings = [each for each in self.status()["warnings"] if {word, node} <= set(each["command"] or ())]
+            return findings[0] if findings else None
+        finding = self.wait_for(f"I15 the advice to run {word} for {node}", advice)
+        self.run_on(finding["command_host"] or self.member(), "env", "MMM_STRICT=1", *finding["command"], within=300)
+
     def rebuild_kept_apart(self):
-        """As `mmm_control why` says. A clone destroys the evidence, so the host is compared first."""
+        """A clone destroys the evidence, so the host is compared first."""
         while self.kept_apart:
             node, writer = self.kept_apart.pop(), self.writer()
             if (node, "quarantine") in self.found_apart:
                 self.broken += evidence.check_quarantine(self, node, writer)
                 if ordinary_site.explains_quarantine(self, node):
                     self.found_apart.remove((node, "quarantine"))
-            self.run_on(writer, "mmm_clone", node, within=300)
+            self.follow_advice(node)
 
     def environment(self):
         return environment(self.lab_name)

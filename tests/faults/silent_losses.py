@@ -138,7 +138,7 @@ def a_reset_that_no_monitor_sees(scene):
     scene.run_on(scene.other, "pcs", "node", "unstandby", "slave1")
     scene.wait("mysqld=slave1:up")
     for node in (scene.other, "slave1"):
-        scene.run_on(scene.writer_, "mmm_clone", node, "--from", scene.writer_, within=300)
+        scene.follow_advice(node)
     scene.why_is_silent_on("binary log")
 
 
