@@ -6,6 +6,7 @@
 #include "ocf-agent/mond/commit_guard.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/base/wait.h"
@@ -47,6 +48,8 @@ using model::Unreplicated;
 // Where TCP shows no silence, as without any replica, clients are held back after two looks and one
 // wait for Corosync.
 constexpr std::chrono::milliseconds commit_look_interval{100};
+/// About as long as it takes to find a waiting commit and a stalled Corosync.
+constexpr std::chrono::milliseconds isolation_silence{300};
 /// A shorter hold is not reported.
 constexpr std::chrono::milliseconds long_hold{2800};
 /// TCP sends a held statement again after 6.2 s, 12.6 s and 25.4 s. A shorter hold only delays it,
@@ -255,8 +258,10 @@ private:
                 clients_on_hosts_.insert(session.port);
             }
         }
-        // A silence alone may end within milliseconds, and a disconnection cannot be undone.
-        if (is_cut_off_ && !std::ranges::includes(disconnected_, on_socket)) {
+        // A disconnection cannot be undone. A silence alone may end within milliseconds, and on a
+        // slow link Corosync seems to stall while the replicas receive a large transaction.
+        const bool is_unheard = uptime_ms() - replicas_.heard_at_ms() >= isolation_silence.count();
+        if (is_cut_off_ && is_unheard && !std::ranges::includes(disconnected_, on_socket)) {
             disconnect_socket_clients();
             disconnected_.merge(on_socket);
         }

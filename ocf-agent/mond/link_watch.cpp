@@ -119,6 +119,10 @@ private:
                     connection.round_trip};
             });
             link.silence.add(seen, uptime_ms());
+            if (seen) {
+                heard_at_ms_ =
+                    std::max(heard_at_ms_, uptime_ms() - seen->since_acknowledged.count());
+            }
             if (seen && seen->since_sent < idle_sample_interval) {
                 interval = busy_sample_interval;
             }
@@ -143,7 +147,8 @@ private:
 
     State current_state() const
     {
-        State state{.addresses = {}, .is_silent = is_silent_ && !is_ignored_};
+        State state{
+            .addresses = {}, .is_silent = is_silent_ && !is_ignored_, .heard_at_ms = heard_at_ms_};
         for (const auto& link : links_) {
             state.addresses.push_back(net::as_on_the_wire(link.connection.remote).address);
             state.open += link.is_open ? 1U : 0U;
@@ -155,6 +160,7 @@ private:
     mutable std::mutex mutex_;
     std::condition_variable_any changed_;
     std::vector<WatchedLink> links_;
+    std::int64_t heard_at_ms_ = 0;
     bool is_silent_ = false;
     bool is_ignored_ = false;
     bool has_news_ = false;

@@ -25,6 +25,7 @@ public:
         std::vector<net::IpAddress> addresses; ///< of each connection
         std::size_t open = 0;                  ///< how many of the connections are still open
         bool is_silent = false;
+        std::int64_t heard_at_ms = 0; ///< the uptime of the last TCP acknowledgement on any of them
     };
 
     explicit LinkWatch(OnSilence on_silence);

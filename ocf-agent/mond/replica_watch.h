@@ -35,6 +35,9 @@ public:
     /// True while the clients must be blocked because no replica receives the binary log.
     [[nodiscard]] bool is_silent() const { return links_.state().is_silent; }
 
+    /// The uptime at which a replica's host last acknowledged data.
+    [[nodiscard]] std::int64_t heard_at_ms() const { return links_.state().heard_at_ms; }
+
     /// During a silence, asks the cluster whether the clients still have to be blocked.
     void reconsider(bool confirms_killed_commits);
 

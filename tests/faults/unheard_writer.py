@@ -4,6 +4,7 @@
 import json
 import pathlib
 import subprocess
+import time
 
 from faults.cancels import a_short_hold, histories, only_clients_reach
 from faults.host import switch_on
@@ -12,6 +13,7 @@ from faults.outsider import outsider, password
 from faults.promise import acknowledging_replicas, let_acknowledge
 from faults.scenario import BOTH, OWN_TOKEN, scenario
 from support.lab_cluster import PROGRAM, WRITER_IP, Writes
+from support.waiting import patient
 
 SLOW_CLIENTS = """
 import os, sys, threading, time, pymysql
@@ -110,6 +112,21 @@ def commits_that_only_an_external_replica_has_are_recovered(scene):
     subprocess.run([PROGRAM, "exec", scene.other, "--", "mysql"], input=script, text=True, check=True,
                    env=scene.environment())
     assert not missing_on(scene, scene.other, writes)
+
+
+@scenario(moves=1, longest=10)
+def a_writer_that_is_cut_off_disconnects_its_socket_clients(scene):
+    """No firewall can keep back the answer to such a client, so its connection ends while its commit waits."""
+    await_leases(scene)
+    scene.sql(scene.writer_, "CREATE TABLE app.local (id INT PRIMARY KEY)")
+    scene.net(scene.writer_, "cut")
+    began = time.monotonic()
+    said = scene.shell(scene.writer_, "mysql -e 'INSERT INTO app.local VALUES (1)' 2>&1 || true")
+    assert "ERROR 2013" in said and time.monotonic() - began < patient(2), (said, time.monotonic() - began)
+    await_promotion(scene)
+    scene.net(scene.writer_, "heal")
+    await_return(scene, scene.writer_)
+    scene.sql(scene.other, "DROP TABLE app.local")
 
 
 @scenario(servers=BOTH, longest=5)
