@@ -287,7 +287,10 @@ Times are seconds since the epoch. An unknown value is null. The keys are:
 	checks (host, check, ok, since, message).
 
 *why*
-	findings (subject, cause, next, is_problem, code, level, host).
+	findings (subject, cause, next, is_problem, code, level, host, command, command_host). command is the program and
+	the arguments of the command that a problem's next step advises, or null if no single command can be run as
+	given. The next step may ask for something else to be done first. command_host is the host on which that command
+	must run, or null for any host.
 
 *plan move_role*
 	role, from, to, outcome, steps (host, step), objections, waits_for, possible_loss, not_known and versions.

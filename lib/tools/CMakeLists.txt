@@ -28,7 +28,7 @@ mmm_library(mmm_tools_model
     model/stranded/binary_json.cpp model/stranded/cell_values.cpp model/stranded/row_conflicts.cpp model/stranded/row_events.cpp
     model/stranded/row_statements.cpp model/stranded/sql_text.cpp model/stranded/stranded_text.cpp
     model/findings/holdbacks.cpp model/findings/tried_addresses.cpp model/findings/ordered_work.cpp model/findings/same_error.cpp
-    model/findings/drift_rules.cpp
+    model/findings/drift_rules.cpp model/findings/possible_steps.cpp
     model/copies/archive_outline.cpp model/copies/copy_effort.cpp model/copies/kept_copy.cpp model/copies/work_progress.cpp
     model/mmm_files/reduced_description.cpp model/report/report_filter.cpp
     model/copies/restored_accounts.cpp model/copies/split_marks.cpp model/copies/host_credentials.cpp)

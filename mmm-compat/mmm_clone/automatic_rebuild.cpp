@@ -102,12 +102,15 @@ private:
             obstacle = copy({defect.kind, cat(defect.cause, more)});
         }
         if (obstacle) {
-            tell({defect.cause, obstacle->cause, obstacle->next});
+            const bool is_one_of_many = model::databases_in(host.view.configuration).size() > 1;
+            const auto next =
+                is_one_of_many ? obstacle->next.for_database(host.roles.database) : obstacle->next;
+            tell({defect.cause, obstacle->cause, next.text()});
         }
         return !obstacle;
     }
 
-    std::optional<RebuildObstacle> doubt_about_damage(const copies::ThisHost& host)
+    std::optional<model::Advice> doubt_about_damage(const copies::ThisHost& host)
     {
         const auto table =
             suspected_table(mysql::read_agent_state(host.roles.database).clients.damaged_file);
@@ -122,17 +125,18 @@ private:
             checked_table_ = table;
             next_check_ = Deadline::after(std::chrono::days(1)); // it reads the whole table
         }
-        return RebuildObstacle{
+        return model::Advice{
             "only its error log says so, and no CHECK TABLE confirms it",
-            cat("read that log and check the tables; if they are sound: mmm_control restart ",
-                host.name)};
+            model::advise(
+                "read that log and check the tables; if they are sound: {}",
+                model::to_run("mmm_control restart {}", host.name))};
     }
 
-    std::optional<RebuildObstacle> copy(const model::Defect& defect)
+    std::optional<model::Advice> copy(const model::Defect& defect)
     {
         command_.wish.cause = defect.cause;
-        std::optional<RebuildObstacle> rival;
-        std::optional<RebuildObstacle> obstacle;
+        std::optional<model::Advice> rival;
+        std::optional<model::Advice> obstacle;
         const auto done = run_clone(command_, cluster_, [&](const ClonePlan& plan) -> Result<> {
             // Each of two hosts has put its look into the configuration by now, so one sees the
             // other.
@@ -155,11 +159,13 @@ private:
         return obstacle ? obstacle : after_failure(done.error());
     }
 
-    [[nodiscard]] RebuildObstacle after_failure(const Error& error) const
+    [[nodiscard]] model::Advice after_failure(const Error& error) const
     {
         return {
             error.message,
-            cat("the cluster tries again later; to try now: mmm_clone ", command_.wish.to)};
+            model::advise(
+                "the cluster tries again later; to try now: {}",
+                model::to_run("mmm_clone {}", command_.wish.to))};
     }
 
     void tell(const model::RebuildReport& report)

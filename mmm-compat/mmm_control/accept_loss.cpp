@@ -36,19 +36,19 @@ public:
         auto found = find_refusal();
         if (auto* reply = std::get_if<Reply>(&found)) {
             // Without an answer of the cluster there is nothing to report.
-            return reply->exit_status == 0 ? report(std::move(reply->output), {})
-                                           : std::move(*reply);
+            return reply->exit_status == 0 ? report(std::move(*reply), {}) : std::move(*reply);
         }
         const auto& refused = std::get<RefusedPromotion>(found);
         if (line_.command->verb == Verb::promote) {
             return report(
-                cat("ERROR: Can't promote '",
-                    host_,
-                    "': ",
-                    refused.reason,
-                    ". To promote it anyway and accept the loss: mmm_control promote "
-                    "--accept-loss ",
-                    host_),
+                Refused{
+                    cat("ERROR: Can't promote '",
+                        host_,
+                        "': ",
+                        refused.reason,
+                        ". To promote it anyway and accept the loss: mmm_control promote "
+                        "--accept-loss ",
+                        host_)},
                 refused.reason);
         }
         return override_refusal(refused);
@@ -56,21 +56,20 @@ public:
 
 private:
     /// The answer when nothing is changed. Both forms end with the same status.
-    [[nodiscard]] Reply report(std::string sentence, std::string_view refusal) const
+    [[nodiscard]] Reply report(Reply reply, std::string_view refusal) const
     {
         if (!line_.command->json) {
-            return Reply{std::move(sentence)};
+            return reply;
         }
         const auto writer = std::ranges::find_if(look_.roles.hosts, &model::Host::promoted);
-        return Reply{
-            .output =
-                Json::object(
-                    {{"host", host_},
-                     {"writer", writer == look_.roles.hosts.end() ? Json() : Json(writer->name)},
-                     {"refusal", Json::text_or_null(refusal)},
-                     {"message", sentence}})
-                    .spaced(),
-            .is_bad_news = is_refusal(sentence)};
+        reply.output =
+            Json::object(
+                {{"host", host_},
+                 {"writer", writer == look_.roles.hosts.end() ? Json() : Json(writer->name)},
+                 {"refusal", Json::text_or_null(refusal)},
+                 {"message", reply.output}})
+                .spaced();
+        return reply;
     }
 
     /// The cluster tries again after failure-timeout, and meanwhile no refusal may be on record.
@@ -84,17 +83,17 @@ private:
             }
             look_ = std::move(*look);
             auto decision = model::judge_forced_promotion(look_.cluster.status, look_.roles, host_);
-            if (auto* sentence = std::get_if<std::string>(&decision)) {
-                return Reply{std::move(*sentence)};
+            if (auto reply = reply_instead(decision)) {
+                return *std::move(reply);
             }
             if (auto* refused = std::get_if<RefusedPromotion>(&decision)) {
                 return std::move(*refused);
             }
             if (cluster_.interrupted() != 0) {
-                return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status()};
+                return Refused{"ERROR: Interrupted. Nothing was changed.", exit_status()};
             }
             if (deadline.passed() || line_.command->verb == Verb::promote) {
-                return Reply{
+                return Refused{
                     cat("ERROR: Can't promote '",
                         host_,
                         "': no refusal of its promotion is known, so there is nothing to "
@@ -129,13 +128,13 @@ private:
         const auto known = look_.cluster.status.failures;
         if (auto begun = begin(who); !begun) {
             take_back();
-            return Reply{cat("ERROR: ", begun.error().message)};
+            return Refused{cat("ERROR: ", begun.error().message)};
         }
         const auto outcome = wait(known);
         if (!outcome.promoted) {
             take_back();
             cluster_.log(cat("the promotion of ", host_, " failed: ", outcome.reason));
-            return Reply{
+            return Refused{
                 cat("ERROR: Host '", host_, "' could not be promoted: ", outcome.reason, "."),
                 exit_status()};
         }

@@ -67,7 +67,7 @@ Reply set_host_state(const CommandLine& line, const CommandContext& context, con
     if (line.command->verb == Verb::set_online && target != nullptr && !target->running &&
         !look->cluster.configuration.permanent(host, model::attribute_name("mmm-joining"))
              .empty()) {
-        return Reply{
+        return Refused{
             cat("ERROR: Host '",
                 host,
                 "' has not got the cluster's data yet. Copy it with 'mmm_config apply'.")};
@@ -75,8 +75,8 @@ Reply set_host_state(const CommandLine& line, const CommandContext& context, con
     auto decision = line.command->verb == Verb::set_online
                         ? model::plan_online(look->cluster.status, look->roles, host)
                         : model::plan_offline(look->cluster.status, look->roles, host);
-    if (auto* sentence = std::get_if<std::string>(&decision)) {
-        return Reply{std::move(*sentence)};
+    if (auto reply = reply_instead(decision)) {
+        return *std::move(reply);
     }
     const auto& plan = std::get<AdminPlan>(decision);
     if (const auto next = model::next_writer_after(plan, look->roles);
@@ -89,15 +89,16 @@ Reply set_host_state(const CommandLine& line, const CommandContext& context, con
         return set_host_state(line, context, warmed); // the cluster may have changed meanwhile
     }
     if (const auto failed = give(plan, look->roles, cluster, limits); !failed.empty()) {
-        return Reply{model::not_ordered_reply(plan, failed)};
+        return Refused{model::not_ordered_reply(plan, failed)};
     }
     log_order(plan, look->roles, cluster);
     const auto missing = watch(cluster, limits, [&]() -> std::string {
         const auto now = look_at_cluster(cluster, line.cluster, limits);
         return now ? model::find_missing(plan, now->roles) : now.error().message;
     });
-    return missing.empty() ? Reply{model::ordered_reply(plan)}
-                           : Reply{model::not_followed_reply(plan, missing), exit_status(cluster)};
+    return missing.empty()
+               ? Reply{model::ordered_reply(plan)}
+               : Refused{model::not_followed_reply(plan, missing), exit_status(cluster)};
 }
 
 } // namespace mmm::control

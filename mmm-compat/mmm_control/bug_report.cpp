@@ -96,8 +96,8 @@ Result<> write_archive(
 Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const Limits& limits)
 {
     if (::geteuid() != 0) {
-        return Reply{"ERROR: Can't write a report: run this as root. Only root can read the "
-                     "passwords that must be removed from the report."};
+        return Refused{"ERROR: Can't write a report: run this as root. Only root can read the "
+                       "passwords that must be removed from the report."};
     }
     ::umask(S_IRWXG | S_IRWXO);
     const auto name = report_name(cluster);
@@ -118,7 +118,7 @@ Reply write_bug_report(const CommandLine& line, ControlCluster& cluster, const L
     }
     material.parts.push_back({"missing.txt", notes});
     if (const auto written = write_archive(material, name, path, cluster); !written) {
-        return Reply{
+        return Refused{
             cat("ERROR: Can't write a report: ", written.error().message, "."),
             exit_status(cluster)};
     }

@@ -48,28 +48,28 @@ Reply answer(
     const CommandLine& line,
     ControlCluster& cluster,
     const Limits& limits,
-    std::string (*reply)(const ClusterLook&, const Command&))
+    Reply (*reply)(const ClusterLook&, const Command&))
 {
     const auto look = look_at_cluster(cluster, line.cluster, limits);
-    return look ? Reply{reply(*look, *line.command)} : blind_reply(look.error());
+    return look ? reply(*look, *line.command) : blind_reply(look.error());
 }
 
-std::string show(const ClusterLook& look, const Command& command)
+Reply show(const ClusterLook& look, const Command& command)
 {
     const auto warnings = model::warnings_of_show(look.cluster, look.roles);
-    return command.json ? show_json(look.roles, warnings) : show_reply(look.roles, warnings);
+    return {command.json ? show_json(look.roles, warnings) : show_reply(look.roles, warnings)};
 }
 
-std::string mode(const ClusterLook& look, const Command& command)
+Reply mode(const ClusterLook& look, const Command& command)
 {
-    return command.json ? mode_json(look.roles) : std::string(to_text(look.roles.mode));
+    return {command.json ? mode_json(look.roles) : std::string(to_text(look.roles.mode))};
 }
 
-std::string checks(const ClusterLook& look, const Command& command)
+Reply checks(const ClusterLook& look, const Command& command)
 {
     auto reply = checks_reply(look.roles, argument(command, 0), argument(command, 1));
-    return command.json && !is_refusal(reply)
-               ? checks_json(look.roles, argument(command, 0), argument(command, 1))
+    return command.json && !reply.is_refusal
+               ? Reply{checks_json(look.roles, argument(command, 0), argument(command, 1))}
                : reply;
 }
 
@@ -102,10 +102,10 @@ int strict_status(const Reply& reply)
     if (reply.exit_status != 0) {
         return reply.exit_status;
     }
-    if (reply.output.starts_with("Invalid command")) {
+    if (reply.is_invalid) {
         return invalid;
     }
-    return is_refusal(reply.output) || reply.is_bad_news ? refused : 0;
+    return reply.is_refusal || reply.is_bad_news ? refused : 0;
 }
 
 Reply blind_reply(const Error& error)
@@ -114,9 +114,9 @@ Reply blind_reply(const Error& error)
     case Errc::unreachable:
     case Errc::timeout:
     case Errc::missing_software:
-        return Reply{std::string(unreachable_reply), 1, error.message};
+        return Refused{std::string(unreachable_reply), 1, error.message};
     case Errc::no_permission:
-        return Reply{
+        return Refused{
             std::string(unreachable_reply),
             1,
             cat(error.message,
@@ -133,7 +133,7 @@ Reply blind_reply(const Error& error)
     case Errc::internal:
         break;
     }
-    return Reply{cat("ERROR: ", error.message), 1};
+    return Refused{cat("ERROR: ", error.message), 1};
 }
 
 Result<ClusterLook>
@@ -167,7 +167,9 @@ Reply run_command(const CommandLine& line, const CommandContext& context, Limits
         // To a monitoring system 0 would mean that all is well.
         constexpr int unknown = 3;
         return Reply{
-            invalid_command_reply(line.line), contains(split(line.line), "--check") ? unknown : 0};
+            .output = invalid_command_reply(line.line),
+            .exit_status = contains(split(line.line), "--check") ? unknown : 0,
+            .is_invalid = true};
     }
     if (line.command->cold) {
         limits.warm = {};
@@ -229,7 +231,7 @@ Reply run_command(const CommandLine& line, const CommandContext& context, Limits
     case Verb::promote_accepting_loss:
         return promote(line, cluster, limits);
     }
-    return Reply{invalid_command_reply(line.line)};
+    return Reply{.output = invalid_command_reply(line.line), .is_invalid = true};
 }
 
 } // namespace mmm::control

@@ -58,7 +58,7 @@ public:
             return blind_reply(seen.error());
         }
         if (const auto begun = begin(); !begun) {
-            return Reply{
+            return Refused{
                 cat("ERROR: The drill was not started, and nothing was changed: ",
                     begun.error().message),
                 exit_status(cluster_)};

@@ -89,11 +89,11 @@ Reply history(
     const auto resource =
         choose_resource(line.cluster, cluster, limits, config::resources_with_history(directory));
     if (!resource) {
-        return Reply{cat("ERROR: ", resource.error().message), 1};
+        return Refused{cat("ERROR: ", resource.error().message), 1};
     }
     auto entries = config::HistoryFile(*resource, directory).read();
     if (!entries) {
-        return Reply{cat("ERROR: ", entries.error().message), 1};
+        return Refused{cat("ERROR: ", entries.error().message), 1};
     }
     const auto& command = *line.command;
     if (!command.arguments.empty()) {
@@ -102,7 +102,7 @@ Reply history(
         const auto incident =
             model::incident_of(*entries, parse_number<std::uint64_t>(number).value_or(0));
         if (incident.empty()) {
-            return Reply{
+            return Refused{
                 formatted(
                     "ERROR: There is no entry {} in this node's history. Next: mmm_control history",
                     number),

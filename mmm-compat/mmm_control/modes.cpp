@@ -48,8 +48,8 @@ public:
         look_ = std::move(*look);
         const auto before = std::string(to_text(look_.roles.mode));
         auto decision = model::plan_mode(look_.cluster, look_.roles, wanted_);
-        if (auto* sentence = std::get_if<std::string>(&decision)) {
-            return Reply{std::move(*sentence)};
+        if (auto reply = reply_instead(decision)) {
+            return *std::move(reply);
         }
         const auto& plan = std::get<ModePlan>(decision);
         auto missing = apply(plan);
@@ -57,7 +57,7 @@ public:
             missing = watch(cluster_, limits_, [this, &plan] { return look_again(plan); });
         }
         if (!missing.empty()) {
-            return Reply{model::not_switched_reply(wanted_, missing), exit_status(cluster_)};
+            return Refused{model::not_switched_reply(wanted_, missing), exit_status(cluster_)};
         }
         log(before);
         return move_all(plan);
@@ -142,9 +142,10 @@ private:
                 std::string(model::set_host_option),
                 "",
                 soon());
-            if (is_refusal(told.output)) {
+            if (told.is_refusal) {
                 reply.output = model::switched_without_move_reply(wanted_, told.output);
                 reply.exit_status = told.exit_status;
+                reply.is_refusal = true;
             }
             reply.error = forgotten ? told.error : forgotten.error().message;
         }
@@ -175,8 +176,8 @@ Reply set_ip(const CommandLine& line, ControlCluster& cluster, const Limits& lim
     const auto& arguments = line.command->arguments;
     auto decision =
         model::plan_ip(look->cluster.status, look->roles, arguments.at(0), arguments.at(1));
-    if (auto* sentence = std::get_if<std::string>(&decision)) {
-        return Reply{std::move(*sentence)};
+    if (auto reply = reply_instead(decision)) {
+        return *std::move(reply);
     }
     const auto& plan = std::get<model::IpPlan>(decision);
     const auto done = cluster.set_option(
@@ -185,7 +186,7 @@ Reply set_ip(const CommandLine& line, ControlCluster& cluster, const Limits& lim
         plan.host,
         Deadline::after(limits.read));
     return done ? Reply{model::set_reply(plan.role, plan.address, arguments.at(1))}
-                : Reply{model::not_set_reply(
+                : Refused{model::not_set_reply(
                       plan.role, plan.address, arguments.at(1), done.error().message)};
 }
 

@@ -64,7 +64,7 @@ public:
         }
         std::string warning;
         if (auto refusal = ask_servers(warning)) {
-            return Reply{std::move(*refusal), exit_status(cluster_)};
+            return Refused{std::move(*refusal), exit_status(cluster_)};
         }
         if (may_warm_ && warm_next_writer(context_, limits_, look_.roles, plan_.host)) {
             if (cluster_.interrupted() != 0) {
@@ -244,12 +244,12 @@ private:
                 host,
                 manner_ == MoveManner::forced,
                 manner_ == MoveManner::killing);
-            if (auto* sentence = std::get_if<std::string>(&decision)) {
+            if (auto reply = reply_instead(decision)) {
                 const bool may_pass =
                     manner_ != MoveManner::forced &&
                     model::lacks_only_its_score(look_.cluster.status, look_.roles, role, host);
                 if (!may_pass || deadline.passed()) {
-                    return Reply{std::move(*sentence)};
+                    return *std::move(reply);
                 }
                 if (!std::exchange(has_told, true)) {
                     cluster_.tell_progress(
@@ -258,7 +258,7 @@ private:
             } else if (*is_settled) {
                 return std::get<MovePlan>(std::move(decision));
             } else if (deadline.passed()) {
-                return Reply{formatted(
+                return Refused{formatted(
                     "ERROR: Can't move role '{}' to host '{}': the cluster is busy with other "
                     "changes. Try again in a moment.",
                     role,
@@ -421,7 +421,7 @@ private:
             static_cast<void>(cluster_.delete_attribute(
                 request_attribute(), plan_.host, Deadline::after(limits_.read)));
         }
-        return Reply{
+        return Refused{
             model::not_moved_reply(plan_, progress.reason, seen ? &look_.roles : nullptr),
             exit_status(cluster_)};
     }

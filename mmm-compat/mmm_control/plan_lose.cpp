@@ -30,7 +30,7 @@ Reply plan_lose(const CommandLine& line, const CommandContext& context, const Li
         return blind_reply(look.error());
     }
     if (const auto source = look->roles.standby_of(); !source.empty()) {
-        return Reply{
+        return Refused{
             cat("ERROR: The cluster is a standby of ",
                 source,
                 ", and has no writer to lose. See: mmm_site promote --dry-run")};
@@ -39,7 +39,7 @@ Reply plan_lose(const CommandLine& line, const CommandContext& context, const Li
     const auto& named = line.command->arguments;
     for (const auto& name : named) {
         if (!contains(nodes, name)) {
-            return Reply{cat("ERROR: Unknown host name '", name, "'!")};
+            return Refused{cat("ERROR: Unknown host name '", name, "'!")};
         }
     }
     auto& rehearsal = *context.rehearsal;

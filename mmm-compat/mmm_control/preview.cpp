@@ -86,9 +86,8 @@ Reply preview_without_move(const Command& command, Reply reply)
     if (!command.json || reply.exit_status != 0) {
         return reply;
     }
-    reply.is_bad_news = is_refusal(reply.output);
-    MoveOutlook outlook{.outcome = reply.is_bad_news ? "refused" : "stays"};
-    if (reply.is_bad_news) {
+    MoveOutlook outlook{.outcome = reply.is_refusal ? "refused" : "stays"};
+    if (reply.is_refusal) {
         outlook.objections.push_back(reply.output);
     }
     reply.output = outlook_json(command, outlook);

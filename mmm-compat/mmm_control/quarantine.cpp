@@ -181,7 +181,7 @@ Reply list_quarantine(const copies::ThisHost& host, const Command& command, cons
 {
     const auto review = review_host(host, command, limits);
     if (!review) {
-        return Reply{
+        return Refused{
             cat("ERROR: Can't list the transactions of '",
                 host.name,
                 "': ",
@@ -231,7 +231,7 @@ Reply end_quarantine(
     const Limits& limits)
 {
     if (const auto lifted = lift(line, host, cluster, limits); !lifted) {
-        return Reply{cat(
+        return Refused{cat(
             "ERROR: Can't end the quarantine of '", host.name, "': ", lifted.error().message, ".")};
     }
     const auto missing = watch(cluster, limits, [&]() -> std::string {
@@ -243,7 +243,7 @@ Reply end_quarantine(
         return now->running && now->why() == model::HostReason::quarantine ? now->reason : "";
     });
     if (!missing.empty()) {
-        return Reply{
+        return Refused{
             cat("ERROR: The quarantine of '",
                 host.name,
                 "' was ended, but the cluster still says: ",
@@ -269,16 +269,16 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
         return blind_reply(look.error());
     }
     if (look->roles.find_host(name) == nullptr) {
-        return Reply{cat("ERROR: Unknown host name '", name, "'!")};
+        return Refused{cat("ERROR: Unknown host name '", name, "'!")};
     }
     const auto host = copies::read_this_host(look->roles.database, Deadline::after(limits.read));
     if (const auto* named = look->roles.find_host(name);
         host && host->name != name && named->state == model::HostState::online &&
         !has_rolled_back(look->roles.database, name)) {
-        return Reply{cat("ERROR: Host '", name, "' is not quarantined.")};
+        return Refused{cat("ERROR: Host '", name, "' is not quarantined.")};
     }
     if (!host || host->name != name) {
-        return Reply{
+        return Refused{
             cat("ERROR: Run this as root on '",
                 name,
                 "': ",
@@ -289,15 +289,17 @@ Reply quarantine(const CommandLine& line, ControlCluster& cluster, const Limits&
     const auto& database = host->roles.database;
     const auto notes = mysql::read_host_notes(database);
     if (!notes) {
-        return Reply{cat("ERROR: ", notes.error().message)};
+        return Refused{cat("ERROR: ", notes.error().message)};
     }
     const bool ends = line.command->verb == Verb::end_quarantine;
     if (!notes->quarantine && !mysql::read_agent_state(database).role.quarantine &&
         (ends || !has_rolled_back(database, name))) {
+        if (!ends) {
+            return Refused{cat("ERROR: Host '", name, "' is not quarantined.")};
+        }
         return Reply{
-            ends && line.command->json
-                ? Json::object({{"host", name}, {"quarantined", false}}).compact()
-                : cat(ends ? "OK" : "ERROR", ": Host '", name, "' is not quarantined.")};
+            line.command->json ? Json::object({{"host", name}, {"quarantined", false}}).compact()
+                               : cat("OK: Host '", name, "' is not quarantined.")};
     }
     return ends ? end_quarantine(line, *host, cluster, limits)
                 : list_quarantine(*host, *line.command, limits);

@@ -83,11 +83,6 @@ std::string preference_line(const model::ClusterRole& role)
 
 } // namespace
 
-bool is_refusal(std::string_view reply)
-{
-    return reply.starts_with("ERROR:") || reply.starts_with("Error:");
-}
-
 std::string show_reply(const model::MmmView& view, const std::vector<std::string>& warnings)
 {
     std::string text;
@@ -113,13 +108,13 @@ std::string show_reply(const model::MmmView& view, const std::vector<std::string
     return text;
 }
 
-std::string checks_reply(const model::MmmView& view, std::string_view host, std::string_view check)
+Reply checks_reply(const model::MmmView& view, std::string_view host, std::string_view check)
 {
     if (check != all && !is_known(check)) {
-        return cat("ERROR: Unknown check '", check, "'!");
+        return Refused{cat("ERROR: Unknown check '", check, "'!")};
     }
     if (host != all && view.find_host(host) == nullptr) {
-        return cat("ERROR: Unknown host name '", host, "'!");
+        return Refused{cat("ERROR: Unknown host name '", host, "'!")};
     }
     Widths widths;
     widths.check = check == all ? check_width : 0;
@@ -139,7 +134,7 @@ std::string checks_reply(const model::MmmView& view, std::string_view host, std:
             }
         }
     }
-    return text;
+    return Reply{text};
 }
 
 std::string local_time(std::int64_t seconds_since_epoch)

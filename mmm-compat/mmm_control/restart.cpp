@@ -51,11 +51,11 @@ public:
             wait_for_end_of_transfer();
         }
         if (names_unknown_host()) { // also a host that was removed during the wait
-            return Reply{cat("ERROR: Unknown host name '", command_.arguments.front(), "'!")};
+            return Refused{cat("ERROR: Unknown host name '", command_.arguments.front(), "'!")};
         }
         choose_hosts();
         if (const auto possible = check_all(); !possible) {
-            return Reply{
+            return Refused{
                 formatted(
                     "ERROR: Can't restart {}, so nothing was changed: {}.",
                     host_,
@@ -531,7 +531,7 @@ private:
             restarted_.empty() && skipped_.empty()
                 ? ""
                 : formatted(" Run the same command again to continue with {}.", join(left_, ", "));
-        return Reply{
+        return Refused{
             formatted("ERROR: Can't restart {}: {}.{}", host_, why, progress),
             exit_status(cluster_)};
     }

@@ -146,7 +146,8 @@ observe_all(const Result<ClusterLook>& look, const CommandContext& context, cons
     settings.is_routine = true; // a monitoring system may call this every minute
     if (const auto accounts = mysql::read_accounts(settings); !accounts) {
         seen.not_asked = accounts.error().message;
-        seen.way_to_ask = "run mmm_control status as root, on a host with a database";
+        seen.way_to_ask = model::advise(
+            "run {} as root, on a host with a database", model::mention("mmm_control status"));
     }
     monitoring::Observer(context.tools)
         .complete(

@@ -62,7 +62,7 @@ Reply switchover(const CommandLine& line, const CommandContext& context, const L
         arguments.empty() ? model::next_writer(look->cluster, roles) : arguments.front();
     const auto role = std::ranges::find_if(roles.roles, &model::ClusterRole::follows_promoted);
     if (host.empty() || role == roles.roles.end()) {
-        return Reply{
+        return Refused{
             cat("ERROR: Can't switch over: ",
                 host.empty() ? "no other master can take over"
                              : "no writer role is tied to the promoted database",
@@ -73,7 +73,7 @@ Reply switchover(const CommandLine& line, const CommandContext& context, const L
     if (host != from) {
         const auto* target = roles.find_host(host);
         if (const auto refusal = target == nullptr ? "" : refusal_of(*target); !refusal.empty()) {
-            return Reply{refusal};
+            return Refused{refusal};
         }
         const auto before = told_move(context.cluster, limits, roles.database, host);
         auto move = line;

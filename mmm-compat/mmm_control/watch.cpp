@@ -34,7 +34,7 @@ int exit_status(ControlCluster& cluster)
 
 Reply interrupted_reply(ControlCluster& cluster)
 {
-    return Reply{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster)};
+    return Refused{"ERROR: Interrupted. Nothing was changed.", exit_status(cluster)};
 }
 
 } // namespace mmm::control

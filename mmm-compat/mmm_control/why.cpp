@@ -19,7 +19,10 @@ namespace {
 std::string why_lines(const model::Finding& finding, std::size_t width)
 {
     constexpr std::size_t indent = 4;
-    auto text = model::to_text(finding);
+    // These notes are whole sentences about the writer, so a label would only repeat the word.
+    const bool is_sentence = finding.weight == model::Weight::note &&
+                             (finding.code == "writer_trouble" || finding.code == "failover");
+    auto text = is_sentence ? cat(finding.cause, ".") : model::to_text(finding);
     if (width != 0 && text.size() > width && !finding.next.empty()) {
         text =
             cat(finding.subject,
@@ -28,7 +31,7 @@ std::string why_lines(const model::Finding& finding, std::size_t width)
                 ".\n",
                 std::string(indent, ' '),
                 "Next: ",
-                finding.next);
+                finding.next.text());
     }
     return cat(
         model::wrap_text(finding.root == finding.id ? text : "  " + text, width, indent), "\n");
@@ -46,7 +49,7 @@ Reply why(const CommandLine& line, const CommandContext& context, const Limits& 
     const auto& arguments = line.command->arguments;
     const auto host = arguments.empty() ? std::string{} : arguments.front();
     if (!host.empty() && look->roles.find_host(host) == nullptr) {
-        return Reply{cat("ERROR: Unknown host name '", host, "'!")};
+        return Refused{cat("ERROR: Unknown host name '", host, "'!")};
     }
     const auto snapshot = snapshot_of(look, context, limits);
     const auto findings = snapshot.assessment.about(host);

@@ -64,13 +64,13 @@ class ThePageOnBackups(MovesOnAServer):
         def status():
             return self.run_on(other, "sh", "-c", "mmm_control status || true")
         self.wait_for("the backup", lambda: re.search(r"Last backup.* a restore can reach 2", status()), 60)
-        self.assertNotIn("can reach only", status())
+        self.assertNotIn("recovery only reaches", status())
         for node in NODES:
             self.run_on(node, "sh", "-ec", "echo max_archive_age = 1m >>/etc/mmm-ha/backup.cnf; "
                                            "systemctl disable --now mmm-archive-logs.timer")
         self.wait_for("the warning", lambda: f"on {writer}, run mmm_backup --archive-logs" in status(), 120)
         self.run_on(writer, "mmm_backup", "--archive-logs")
-        self.wait_for("its end", lambda: "can reach only" not in status(), 50)
+        self.wait_for("its end", lambda: "recovery only reaches" not in status(), 50)
 
     def type(self, command):
         text = command.text.replace("2026-12-18 05:29:00", self.moment).replace("0-1-181", self.mistake)

@@ -80,7 +80,7 @@ class BehindHaproxy(TypedPage):
 
     def assert_told_without_addresses(self):
         """M1 is the writer again, after a move and a failover."""
-        self.assertIn("writer: M1 is the writer", self.run_on("M2", "mmm_control", "why"))
+        self.assertIn("M1 is the writer.", self.run_on("M2", "mmm_control", "why"))
         self.assertIn("M2", self.run_on("M1", "mmm_control", "--strict", "plan", "move_role", "writer", "M2"))
         metrics = self.run_on("slave1", "mmm_metrics")
         self.assertIn('mmm_host_is_writer{cluster="mmm-M1",cluster_address="192.168.0.65",resource="mysql",host="M1"} 1\n', metrics)

@@ -62,7 +62,7 @@ class EmptyHosts(RunningSite):
         self.wait_for(words, lambda: re.search(words, self.run_on("M1", "mmm_control", "why", host)), 60)
 
     def assert_stays_out_of_service(self, host):
-        self.wait_for_why(host, "has not got the cluster's data yet.*Next: mmm_config apply")
+        self.wait_for_why(host, "does not have the cluster's data yet.*Next: mmm_config apply")
         self.assertIn("'mmm_config apply'", self.run_on("M1", "mmm_control", "set_online", host))
         self.run_on("M1", "pcs", "node", "unstandby", host)
         self.wait_for("a refused start",

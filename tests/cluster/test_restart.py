@@ -46,7 +46,7 @@ class Restarts(ChoreTest):
                 command.until(f"{other}: stopping")
                 self.wait(f"node={other}:standby")
                 command.signal("KILL")
-            self.assertIn(f"{other}: its restart has begun and is not finished", self.why())
+            self.assertIn(f"{other}: its restart has not finished", self.why())
             self.assertIn(f"an earlier restart of {other} has not finished", self.control("M1", "restart", "slave1"))
             told = self.told_as_json(writer, "restart", "--all")
             self.wait_for_writes(run, time.time())

@@ -187,7 +187,7 @@ class ALostWriter(SelfProtectionTest):
             until = time.monotonic() + LEASE
             self.wait_for("a lease more", lambda: time.monotonic() > until, LEASE + 5)
             self.assertEqual(samples[other].open_times(), [])
-            self.assertIn(f"{writer} is lost and not fenced yet", self.run_on(other, "mmm_control", "why"))
+            self.assertIn(f"{writer} is lost and has not been fenced yet", self.run_on(other, "mmm_control", "why"))
             self.heal_ring(writer)
             self.run_on("slave1", "pcs", "stonith", "enable", "power")
             self.wait_for_writes(run, time.time(), 90)

@@ -51,17 +51,17 @@ class Why(MovesOnAServer):
     def test_a_healthy_cluster_names_the_writer_and_who_is_next(self):
         writer, other = self.masters()
         # Scores reach the cluster a moment after the hosts are ONLINE.
-        self.assert_says(f"writer: {other} would be promoted if {writer} were lost: score ", "it replicates and is not behind")
+        self.assert_says(f"{other} would be promoted if {writer} were lost: score ", "it replicates and is not behind.")
         lines = self.why()
-        self.assertIn(f"writer: {writer} is the writer", lines)
+        self.assertIn(f"{writer} is the writer.", lines)
         self.assertEqual(lines[-1], "readers: every host has a reader address")
         self.assertEqual([line for line in lines if line.startswith("cluster:") or ". Next: " in line], [])
 
     def test_what_an_operator_did_is_named_with_the_command_that_undoes_it(self):
         writer, other = self.masters()
         for command, beginning in (
-                (["pcs", "node", "standby", other], f"{other}: is in standby"),
-                (["pcs", "node", "maintenance", other], f"{other}: is in maintenance"),
+                (["pcs", "node", "standby", other], f"{other}: node is in standby"),
+                (["pcs", "node", "maintenance", other], f"{other}: node is in maintenance"),
                 (["pcs", "property", "set", "maintenance-mode=true"], "cluster: maintenance-mode=true"),
                 (["pcs", "resource", "unmanage", "mysql-clone"], "cluster: mysql-clone is unmanaged"),
                 (["pcs", "resource", "ban", "mysql-clone", other, "--promoted"],

@@ -158,7 +158,7 @@ def a_former_writer_returns_with_a_killed_commit(scene):
         scene.wait(f"writer={scene.other}")
     scene.wait_back(scene.writer_)
     scene.lab("fencing", "0")
-    scene.why_says("is quarantined", "confirmed writes may be lost")
+    scene.why_says(": quarantined: ", "confirmed writes may be lost")
     scene.wait_for(lambda: f"the corrected history: {histories(scene)}", lambda: all(
         "came back with committed" in str(json.loads(told)["moves"]) for told in histories(scene, "--json")))
 

@@ -8,6 +8,7 @@ import pathlib
 from support.lab_cluster import LabError
 
 SCHEMA = "site"
+CATCH_UP_SECONDS = 150  # as for the table of the test's client
 CLIENT = pathlib.Path(__file__).with_name("site_client.py")
 # MySQL runs events by default. A site with MariaDB has turned that on.
 LAB_ARGUMENTS = ("--my-cnf", "event_scheduler=ON")
@@ -81,6 +82,6 @@ def in_use(scene):
         scene.wait_for("the site's first writes", lambda: scene.sql(writer, changes) != before)
         yield
     try:
-        scene.wait_for("equal rows", lambda: not differing_hosts(scene))
+        scene.wait_for("equal rows", lambda: not differing_hosts(scene), CATCH_UP_SECONDS)
     except LabError:
         scene.broken.append(f"I6 the site's tables differ from the writer's on {' '.join(differing_hosts(scene))}")

@@ -177,7 +177,7 @@ def a_delayed_slave_has_the_last_writes(scene):
     becomes_a_bystander(scene, "delayed by 3600 s")
     lose_the_writer_while_only_the_slave_receives(scene, lambda: scene.writes_for(2))
     scene.wait_for("the loss in the history", lambda: "delayed by 3600 s" in str(last_move(scene)))
-    scene.why_says("slave1: is quarantined", "its relay log is kept")
+    scene.why_says("slave1: quarantined", "its relay log is kept")
     scene.power(scene.writer_, "on")
     scene.wait_back(scene.writer_)
     scene.kept_apart.append("slave1")
@@ -519,12 +519,12 @@ def a_power_cut_right_after_a_move(scene):
 def a_quarantine_outlasts_a_boot(scene):
     """Somebody has written to the slave, whose host then boots and cannot compare its data with the writer's."""
     scene.sql("slave1", "CREATE DATABASE by_hand")
-    scene.why_says("slave1: is quarantined")
+    scene.why_says("slave1: quarantined")
     scene.cut_replication(scene.writer_, "slave1")
     scene.power("slave1", "off")
     scene.wait("node=slave1:fenced")
     scene.power("slave1", "on")
     scene.wait("mysqld=slave1:up")
-    scene.why_says("slave1: is quarantined", "by_hand")
+    scene.why_says("slave1: quarantined", "by_hand")
     scene.heal_replication(scene.writer_)
     scene.kept_apart.append("slave1")

@@ -100,7 +100,7 @@ def the_last_writer_lacks_its_last_writes(scene):
     scene.wait(f"node={scene.writer_}:online")
     scene.run_on("slave1", "pcs", "resource", "enable", "mysql-clone")
     scene.wait(f"writer={scene.other}", 40)
-    scene.why_says("is quarantined", "has lost transactions of its own")
+    scene.why_says(": quarantined: ", "has lost transactions of its own")
     scene.kept_apart.append(scene.writer_)
 
 

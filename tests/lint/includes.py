@@ -65,7 +65,7 @@ ROOMS = {
         "compare": {"stranded"},
         "control": {"copies"},
         "forecast": {"control"},
-        "findings": {"control", "forecast"},
+        "findings": {"control", "copies", "forecast"},
         "monitoring": {"control", "findings", "forecast"},
     },
     # The actions themselves stand before the rooms, and know all of them.

@@ -366,7 +366,7 @@ Result<std::vector<std::string>> find_tables_without_transactions(const std::str
     return {};
 }
 
-Result<std::optional<model::Fault>>
+Result<std::optional<model::Advice>>
 find_lease_fault(const Settings& /*settings*/, Deadline /*deadline*/)
 {
     return {};

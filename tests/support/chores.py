@@ -103,7 +103,7 @@ class ChoreTest(ClusterTest):
     def strand(self, statements):
         """M1 then comes back quarantined."""
         self.lose_with_the_writer(statements)
-        self.wait_for("the quarantine", lambda: "is quarantined: " in self.control("M2", "why", "M1"), 90)
+        self.wait_for("the quarantine", lambda: ": quarantined: " in self.control("M2", "why", "M1"), 90)
 
     def description(self):
         return self.run_on("M1", "cat", DESCRIPTION)

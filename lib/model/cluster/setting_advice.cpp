@@ -13,7 +13,7 @@ namespace mmm::model {
 
 namespace {
 
-using Advice = std::vector<SettingAdvice>;
+using Missing = std::vector<SettingAdvice>;
 
 bool is_address(const ResourceDefinition& resource)
 {
@@ -27,7 +27,7 @@ bool is_set(std::string_view value)
     return !value.empty() && parse_number<long>(digits).value_or(1) != 0;
 }
 
-void advise_on_load(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_load(const ClusterConfiguration& configuration, Missing& advice)
 {
     constexpr std::string_view property = "load-threshold";
     if (value_of(configuration.properties, property).empty()) {
@@ -38,7 +38,7 @@ void advise_on_load(const ClusterConfiguration& configuration, Advice& advice)
     }
 }
 
-void advise_on_transitions(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_transitions(const ClusterConfiguration& configuration, Missing& advice)
 {
     constexpr std::string_view property = "transition-delay";
     if (value_of(configuration.properties, property).empty()) {
@@ -49,7 +49,7 @@ void advise_on_transitions(const ClusterConfiguration& configuration, Advice& ad
     }
 }
 
-void advise_on_fence_devices(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_fence_devices(const ClusterConfiguration& configuration, Missing& advice)
 {
     const auto& properties = configuration.properties;
     if (std::ranges::any_of(configuration.resources, is_fence_device) &&
@@ -84,7 +84,7 @@ void advise_on_fence_devices(const ClusterConfiguration& configuration, Advice& 
     }
 }
 
-void advise_on_failed_servers(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_failed_servers(const ClusterConfiguration& configuration, Missing& advice)
 {
     for (const auto& resource : configuration.resources) {
         if (resource.agent != "ocf:mmm:mysql") {
@@ -109,7 +109,7 @@ void advise_on_failed_servers(const ClusterConfiguration& configuration, Advice&
     }
 }
 
-void advise_on_failed_starts(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_failed_starts(const ClusterConfiguration& configuration, Missing& advice)
 {
     for (const auto& resource : configuration.resources) {
         if (is_address(resource) && !is_set(value_of(resource.meta, "failure-timeout"))) {
@@ -128,7 +128,7 @@ void advise_on_failed_starts(const ClusterConfiguration& configuration, Advice& 
 
 /// Pacemaker starts what follows a promotion after it has told all hosts of it, and heard from
 /// them.
-void advise_on_late_addresses(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_late_addresses(const ClusterConfiguration& configuration, Missing& advice)
 {
     const auto find = [&](const std::string& name) {
         return std::ranges::find_if(configuration.resources, [&](const ResourceDefinition& one) {
@@ -156,7 +156,7 @@ void advise_on_late_addresses(const ClusterConfiguration& configuration, Advice&
 }
 
 /// Pacemaker cannot stop the address when the demotion was done in an earlier transition.
-void advise_on_blocked_addresses(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_blocked_addresses(const ClusterConfiguration& configuration, Missing& advice)
 {
     for (const auto& order : configuration.orderings) {
         const bool is_of_address =
@@ -177,7 +177,7 @@ void advise_on_blocked_addresses(const ClusterConfiguration& configuration, Advi
 
 /// The delay spares the host whose resources have the highest sum of priorities. The database adds
 /// one more where it is promoted, so nothing else may differ between the hosts.
-void advise_on_fencing_delay(const ClusterConfiguration& configuration, Advice& advice)
+void advise_on_fencing_delay(const ClusterConfiguration& configuration, Missing& advice)
 {
     if (!is_set(value_of(configuration.properties, "priority-fencing-delay"))) {
         return;
@@ -211,7 +211,7 @@ std::string property_command(std::string_view name, std::string_view value)
 
 std::vector<SettingAdvice> setting_advice(const ClusterConfiguration& configuration)
 {
-    Advice advice;
+    Missing advice;
     advise_on_load(configuration, advice);
     advise_on_transitions(configuration, advice);
     advise_on_failed_servers(configuration, advice);

@@ -109,6 +109,15 @@ Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again)
     return {has_receiver_failed ? Repair::reconnect : Repair::none};
 }
 
+bool is_applier_on_trial(const ServerFacts& self, std::optional<std::int64_t> repaired_ms_ago)
+{
+    constexpr std::int64_t trial_ms = 10000;
+    const auto repair = diagnose(self).repair;
+    return repair == Repair::apply_again || repair == Repair::fetch_again ||
+           (self.read_only && repaired_ms_ago && *repaired_ms_ago >= 0 &&
+            *repaired_ms_ago < trial_ms);
+}
+
 bool has_logged_next_gtid(const ServerFacts& self)
 {
     constexpr int number_out_of_order = 1950;

@@ -52,6 +52,10 @@ struct Diagnosis {
 /// `has_fetched_again`: that was tried, and the applier has got no further since.
 Diagnosis diagnose(const ServerFacts& self, bool has_fetched_again = false);
 
+/// True if the agent is about to restart a failed applier, or has done so too recently to know the
+/// result. `repaired_ms_ago` is empty if it has made no repair.
+bool is_applier_on_trial(const ServerFacts& self, std::optional<std::int64_t> repaired_ms_ago);
+
 /// MariaDB: true if the applier has stopped at a transaction whose number its binary log has
 /// reached already (error 1950). Another start executes that transaction again, and fails again.
 bool has_logged_next_gtid(const ServerFacts& self);

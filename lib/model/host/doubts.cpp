@@ -14,8 +14,6 @@ namespace mmm::model {
 
 namespace {
 
-constexpr std::string_view before_next_step = "; ";
-
 /// In the order of Trouble. A version reads a word that it does not know as a risk.
 constexpr auto trouble_words = std::to_array<std::string_view>(
     {"risk",
@@ -40,13 +38,17 @@ constexpr auto trouble_words = std::to_array<std::string_view>(
      "unfit",
      "applier_blocked",
      "remark",
-     "job"});
+     "job",
+     "retry"});
 
 } // namespace
 
-std::string Doubt::text() const
+Doubt::Doubt(Trouble kind, std::string why, NextStep step, std::string concerned, unsigned number)
+    : Advice{std::move(why), std::move(step)}
+    , trouble(kind)
+    , about(std::move(concerned))
+    , error(number)
 {
-    return next.empty() ? cause : cat(cause, before_next_step, next);
 }
 
 /// "KIND:ABOUT=TEXT;LENGTH,ERROR", with the length of the cause. Version 0.6.0 passes over a part
@@ -70,17 +72,19 @@ std::vector<Doubt> parse_doubts(std::string_view text)
         if (const auto equals = part.find('='); equals != std::string::npos) {
             const auto colon = std::min(part.find(':'), equals);
             doubts.push_back(
-                {.trouble = as_words<Trouble>(trouble_words)
-                                .parse(part.substr(0, colon))
-                                .value_or(Trouble::risk),
-                 .cause = decode_field(part.substr(equals + 1)),
-                 .about = colon == equals ? "" : part.substr(colon + 1, equals - colon - 1)});
+                {as_words<Trouble>(trouble_words)
+                     .parse(part.substr(0, colon))
+                     .value_or(Trouble::risk),
+                 decode_field(part.substr(equals + 1)),
+                 {},
+                 colon == equals ? "" : part.substr(colon + 1, equals - colon - 1)});
         } else if (const auto numbers = split(part, ","); numbers.size() >= 2 && !doubts.empty()) {
             auto& doubt = doubts.back();
             const auto length = parse_number<std::size_t>(numbers[0]).value_or(doubt.cause.size());
             if (length < doubt.cause.size() &&
                 doubt.cause.substr(length).starts_with(before_next_step)) {
-                doubt.next = doubt.cause.substr(length + before_next_step.size());
+                doubt.next =
+                    NextStep::reported(doubt.cause.substr(length + before_next_step.size()));
                 doubt.cause.resize(length);
             }
             doubt.error = parse_number<unsigned>(numbers[1]).value_or(0);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/base/result.h"
+#include "lib/model/server/advice.h"
 
 #include <string>
 #include <string_view>
@@ -38,21 +39,26 @@ enum class Trouble {
     // Information only:
     applier_blocked,
     remark,
-    job ///< a background job is running or has failed
+    job,  ///< a background job is running or has failed
+    retry ///< the agent has just restarted a failed applier
 };
 
-struct Doubt {
+/// A host with version 0.6.0 has the next step at the end of `cause`. Another host reads the step
+/// as prose.
+struct Doubt : Advice {
+    Doubt() = default;
+    Doubt(
+        Trouble kind,
+        std::string why,
+        NextStep step = {},
+        std::string concerned = {},
+        unsigned number = 0);
+
     Trouble trouble = Trouble::risk;
-    std::string cause;
-    /// What to do. A host with version 0.6.0 has that at the end of `cause`.
-    std::string next = {};
     /// The host or the address that the trouble concerns; empty for the host itself. A doubt about
     /// a former writer may outlast its term for a moment.
-    std::string about = {};
+    std::string about;
     unsigned error = 0; ///< the number of the server's error that `cause` quotes
-
-    /// Both parts in one line.
-    [[nodiscard]] std::string text() const;
 
     bool operator==(const Doubt&) const = default;
 };

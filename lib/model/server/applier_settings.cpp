@@ -92,7 +92,7 @@ ServerOptions options_of_site(std::string_view defaults, std::string_view own)
     return by_name(options);
 }
 
-ApplierAdvice advise_slow_applier(
+Advice advise_slow_applier(
     const ServerFacts& replica,
     const ServerOptions& variables,
     const std::vector<std::string>& tables_without_key)

@@ -5,6 +5,7 @@
 // workers. Pure.
 #pragma once
 
+#include "lib/model/server/advice.h"
 #include "lib/model/server/server_version.h"
 #include "lib/model/server/waiting_settings.h"
 
@@ -32,14 +33,9 @@ without_those_of_site(std::vector<ApplierSetting> settings, const ServerOptions&
 /// The options of `mysqld --print-defaults` that do not come from the option file `own`.
 ServerOptions options_of_site(std::string_view defaults, std::string_view own);
 
-/// Why a replica applies too slowly, as far as is known, and what to do.
-struct ApplierAdvice {
-    std::string cause;
-    std::string next;
-};
-
-/// `variables` are those of the running replica.
-ApplierAdvice advise_slow_applier(
+/// Why a replica applies too slowly, as far as is known, and what to do. `variables` are
+/// those of the running replica.
+Advice advise_slow_applier(
     const ServerFacts& replica,
     const ServerOptions& variables,
     const std::vector<std::string>& tables_without_key);

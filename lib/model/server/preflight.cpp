@@ -28,7 +28,7 @@ public:
 
     void add(std::string cause, std::string next = {}, bool is_warning = false)
     {
-        faults_.push_back({self_.name, std::move(cause), std::move(next), is_warning});
+        faults_.push_back({{std::move(cause), std::move(next)}, self_.name, is_warning});
     }
 
     void warn(std::string cause, std::string next = {})
@@ -471,10 +471,9 @@ std::string table_in_statement(const std::string& table)
 
 } // namespace
 
-Fault engines_fault(const std::vector<std::string>& tables)
+Advice engines_fault(const std::vector<std::string>& tables)
 {
     return {
-        {},
         cat("non-transactional tables may lose committed writes in a crash: ", join(tables, ", ")),
         cat("ALTER TABLE ",
             table_in_statement(tables.front()),

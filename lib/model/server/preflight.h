@@ -4,6 +4,7 @@
 // data. Pure: finds every fault at once.
 #pragma once
 
+#include "lib/model/server/advice.h"
 #include "lib/model/server/server_facts.h"
 
 #include <chrono>
@@ -59,14 +60,10 @@ struct PreflightSetup {
     std::vector<std::string> source = {};
 };
 
-struct Fault {
-    std::string host;
-    std::string cause;
-    std::string next = {}; ///< what to do
+struct Fault : Advice {
+    std::string host = {};
     /// True if the cluster works despite the fault, until something else goes wrong too.
     bool is_warning = false;
-
-    [[nodiscard]] std::string text() const { return next.empty() ? cause : cause + "; " + next; }
 
     bool operator==(const Fault&) const = default;
 };
@@ -86,6 +83,6 @@ std::vector<Fault> promise_faults(const PreflightHost& self);
 std::string log_fault(const ServerSettings& settings);
 
 /// Returns the message about tables ("schema.table") with a non-transactional engine.
-Fault engines_fault(const std::vector<std::string>& tables);
+Advice engines_fault(const std::vector<std::string>& tables);
 
 } // namespace mmm::model

@@ -193,7 +193,7 @@ WriterFindings judge_survey(const WriterSurvey& survey)
             findings.is_covered = findings.is_covered || has_all_of(member, survey.self);
             findings.has_second_copy = findings.has_second_copy || is_second_copy(member, survey);
         } else {
-            findings.cut_off.push_back({member.name, why, cat("mmm_clone ", member.name)});
+            findings.cut_off.push_back({{why, to_run("mmm_clone {}", member.name)}, member.name});
             findings.broken_log = findings.broken_log.value_or(why);
         }
     }

@@ -94,14 +94,13 @@ milliseconds time_to_outlast(milliseconds lease)
     return lease.count() == 0 ? milliseconds{0} : lease + margin;
 }
 
-std::optional<Fault>
+std::optional<Advice>
 lease_against_token(milliseconds lease, milliseconds token, std::string_view resource)
 {
     if (lease.count() == 0 || lease > 2 * token) {
         return std::nullopt;
     }
-    return Fault{
-        {},
+    return Advice{
         cat("the writer's lease (",
             lease.count() / 1000,
             " s) is not longer than twice Corosync's token (",

@@ -3,6 +3,7 @@
 // The lease: how long a server may stay writable without a sign of life from the cluster. Pure.
 #pragma once
 
+#include "lib/model/server/advice.h"
 #include "lib/model/server/preflight.h"
 
 #include <chrono>
@@ -76,7 +77,7 @@ std::chrono::milliseconds time_to_outlast(std::chrono::milliseconds lease);
 
 /// Returns a warning, with the remedy, if a healthy writer's lease may expire while Corosync waits
 /// for another host. Empty if the lease is long enough or disabled.
-std::optional<Fault> lease_against_token(
+std::optional<Advice> lease_against_token(
     std::chrono::milliseconds lease,
     std::chrono::milliseconds token,
     std::string_view resource = "mysql");

@@ -183,18 +183,19 @@ Result<ScratchServer> ScratchServer::start(
     const Stopped& stopped,
     const ScratchWish& wish)
 {
-    auto started = start_once(server, directory, stopped, wish);
-    if (started || !started.error().message.contains(advice_on_half_commits)) {
+    std::string logged;
+    auto started = start_once(server, directory, stopped, wish, logged);
+    if (started || !logged.contains(advice_on_half_commits)) {
         return started;
     }
     auto taking_back = wish;
     taking_back.arguments.emplace_back(take_back_half_commits);
-    auto recovered = start_once(server, directory, stopped, taking_back);
+    auto recovered = start_once(server, directory, stopped, taking_back, logged);
     if (recovered || recovered.error().code != Errc::tool_failed) {
         return recovered;
     }
     // Some versions end when they have done it ("Can't init tc log"), and want to be started anew.
-    return start_once(server, directory, stopped, wish);
+    return start_once(server, directory, stopped, wish, logged);
 }
 
 Result<ScratchServer> ScratchServer::start_with_engines(
@@ -221,7 +222,8 @@ Result<ScratchServer> ScratchServer::start_once(
     const LocalServer& server,
     const std::string& directory,
     const Stopped& stopped,
-    const ScratchWish& wish)
+    const ScratchWish& wish,
+    std::string& logged)
 {
     auto sandbox = sandbox_for(server, directory);
     RETURN_IF_ERROR(sandbox);
@@ -252,7 +254,10 @@ Result<ScratchServer> ScratchServer::start_once(
     ScratchServer scratch(
         std::move(folder), std::move(opened), std::move(account), std::move(*program));
     ready = scratch.wait_until_ready(stopped);
-    RETURN_IF_ERROR(ready);
+    if (!ready) {
+        logged = scratch.errors();
+        return ready.error();
+    }
     return scratch;
 }
 

@@ -84,11 +84,13 @@ public:
 
 private:
     ScratchServer(std::string folder, Fd opened, db::Account account, ChildProgram program);
+    /// If the server does not come up, `logged` gets the errors of its log.
     static Result<ScratchServer> start_once(
         const LocalServer& server,
         const std::string& directory,
         const Stopped& stopped,
-        const ScratchWish& wish);
+        const ScratchWish& wish,
+        std::string& logged);
     [[nodiscard]] db::Endpoint endpoint() const;
     Result<> wait_until_ready(const Stopped& stopped);
 

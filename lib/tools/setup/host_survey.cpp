@@ -167,14 +167,12 @@ private:
         }
         found_.is_stopped = situation_.has_cluster || !may_start_;
         if (situation_.has_cluster) {
-            return bad_host(
-                cat("the database server is not running. If the cluster manages it already: pcs "
-                    "node unstandby ",
-                    situation_.name,
-                    ". If \"mmm_config apply\" has not been run yet: systemctl unmask ",
-                    installation_.unit,
-                    "; systemctl start ",
-                    installation_.unit));
+            return bad_host(formatted(
+                "the database server is not running. If the cluster already manages it, "
+                "mmm_control why {0} names the next step. If \"mmm_config apply\" has not been run "
+                "yet: systemctl unmask {1}; systemctl start {1}",
+                situation_.name,
+                installation_.unit));
         }
         situation_.unit = installation_.unit;
         found_.start = cat("start ", installation_.unit);

@@ -72,7 +72,7 @@ Result<Checked> check_stalls(const ocf::Call& call)
     return doubt ? Checked{{*doubt}} : Checked();
 }
 
-Checked as_risk(const std::optional<model::Fault>& fault)
+Checked as_risk(const std::optional<model::Advice>& fault)
 {
     if (!fault) {
         return {};
@@ -104,8 +104,7 @@ Result<Checked> check_nftables(const mysql::Settings& settings, const ocf::Call&
         return Checked();
     }
     return as_risk(
-        model::Fault{
-            {},
+        model::Advice{
             cat("if this host is cut off as the writer, it cannot hold back its clients, and "
                 "confirmed commits can be lost (",
                 held.error().message,

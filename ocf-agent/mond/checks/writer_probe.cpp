@@ -99,7 +99,7 @@ void WriterProbe::tell_backlog(
     }
     if (report && advice_) {
         report->cause = advice_->cause;
-        report->next = advice_->next;
+        report->next = advice_->next.text();
     }
     tell_report(call, report.value_or(model::BacklogReport{.is_measured = false}));
 }

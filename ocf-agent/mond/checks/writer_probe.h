@@ -54,8 +54,8 @@ private:
     model::BacklogWatch backlog_;
     std::chrono::milliseconds notice_{0};
     Deadline next_notice_ = Deadline::after({});
-    std::optional<model::ApplierAdvice> advice_; ///< while the backlog lasts
-    std::map<std::size_t, std::string> told_;    ///< by model::Stored::row
+    std::optional<model::Advice> advice_;     ///< while the backlog lasts
+    std::map<std::size_t, std::string> told_; ///< by model::Stored::row
 };
 
 } // namespace mmm::mond

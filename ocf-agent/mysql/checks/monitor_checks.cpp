@@ -3,8 +3,10 @@
 #include "ocf-agent/mysql/checks/monitor_checks.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
 #include "lib/base/housekeeping.h"
+#include "lib/model/following/repair.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/checks/check_runner.h"
@@ -72,6 +74,19 @@ check_variables(const std::string& resource, db::Server& server, const model::Ho
     return model::Checked{doubts};
 }
 
+/// A restarted applier shows no error until it fails again.
+std::vector<model::Doubt> check_retry(const std::string& resource, const model::ServerFacts& facts)
+{
+    const auto at_ms = read_agent_state(resource).repaired_at_ms;
+    if (!model::is_applier_on_trial(
+            facts, at_ms == 0 ? std::nullopt : std::optional(uptime_ms() - at_ms))) {
+        return {};
+    }
+    return {model::Doubt(
+        model::Trouble::retry,
+        "the replication SQL thread failed a moment ago, and the agent is retrying")};
+}
+
 } // namespace
 
 void run_monitor_checks(
@@ -105,6 +120,11 @@ void run_monitor_checks(
         run_if_due(call, {{"jobs", {}, any, 5s, 1s}, [&](const ocf::Call&) {
                               return check_jobs(resource);
                           }});
+        const auto retry = check_retry(resource, *self.facts);
+        if (retry != read_agent_state(resource).doubts_of("retry")) {
+            update_agent_state(
+                resource, [&](AgentState& state) { want_doubts(resource, "retry", retry, state); });
+        }
     }
     reopen_socket_directory(settings);
 }

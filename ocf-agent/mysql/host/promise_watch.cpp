@@ -9,7 +9,7 @@
 
 namespace mmm::mysql {
 
-Result<std::optional<model::Fault>> find_lease_fault(const Settings& settings, Deadline deadline)
+Result<std::optional<model::Advice>> find_lease_fault(const Settings& settings, Deadline deadline)
 {
     const auto said =
         run_program({"/usr/sbin/corosync-cmapctl", "-g", "runtime.config.totem.token"}, deadline);

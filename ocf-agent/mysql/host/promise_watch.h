@@ -3,7 +3,7 @@
 // Conditions outside the server for the promise that no acknowledged write is lost.
 #pragma once
 
-#include "lib/model/server/preflight.h"
+#include "lib/model/server/advice.h"
 #include "lib/node/settings.h"
 
 #include <optional>
@@ -12,6 +12,6 @@ namespace mmm::mysql {
 
 /// model::lease_against_token() with Corosync's current token time-out. Errors: Corosync does not
 /// report it.
-Result<std::optional<model::Fault>> find_lease_fault(const Settings& settings, Deadline deadline);
+Result<std::optional<model::Advice>> find_lease_fault(const Settings& settings, Deadline deadline);
 
 } // namespace mmm::mysql

@@ -381,7 +381,7 @@ class Explaining(MmmControlTest):
         self.assertEqual(unknown, 3)
         self.assertEqual(
             known,
-            "slave1: is in standby. Next: pcs node unstandby slave1\n"
+            "slave1: node is in standby. Next: pcs node unstandby slave1\n"
             "cluster: while a host is under load, Pacemaker runs only one action at a time in the whole cluster, "
             "which slows a failover (load-threshold is not set; its default is 80 %). Next: pcs property set "
             "load-threshold=0%\n"
@@ -403,8 +403,8 @@ class Explaining(MmmControlTest):
             "Next: crm_resource --resource power --meta --set-parameter failure-timeout --parameter-value 60s\n"
             "cluster: if the fencing device power is moved to another host during a failover, the failover may wait for it (no "
             "resource-stickiness). Next: crm_resource --resource power --meta --set-parameter resource-stickiness --parameter-value 1\n"
-            "writer: M2 is the writer\n"
-            "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind\n"
+            "M2 is the writer.\n"
+            "M1 would be promoted if M2 were lost: score 100, it is more than max_backlog behind.\n"
             "readers: slave1 has no address of the role reader: its state is ADMIN_OFFLINE\n\n")
         self.assertNotIn("slave1", self.run_it("why", "M1").stdout)
         self.check("why M9", "ERROR: Unknown host name 'M9'!\n", 1)

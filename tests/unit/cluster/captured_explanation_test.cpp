@@ -67,12 +67,12 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: every host has a reader address\n"},
         Situation{
             "standby",
             "configuration",
-            "slave1: is in standby. Next: pcs node unstandby slave1\n"
+            "slave1: node is in standby. Next: pcs node unstandby slave1\n"
             "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
@@ -84,16 +84,17 @@ INSTANTIATE_TEST_SUITE_P(
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M1\n"
             "writer: no other host could take over if M2 were lost\n"
             "writer: M2 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M1 has no address of the role reader: its state is ADMIN_OFFLINE\n"},
         Situation{
             "maintenance",
             "configuration",
-            "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
+            "cluster: maintenance-mode=true: the cluster manages nothing, and does not fail over. "
+            "Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: no other host could take over if M2 were lost\n"
             "writer: M2 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
         Situation{
@@ -103,19 +104,19 @@ INSTANTIATE_TEST_SUITE_P(
             "stop or move it. Next: pcs resource manage mysql-clone\n"
             "writer: no other host could take over if M2 were lost\n"
             "writer: M2 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M1 has no address of the role reader: the cluster moves no address while it "
             "is PASSIVE or has no quorum\n"},
         Situation{
             "node-maintenance",
             "configuration",
-            "M2: is in maintenance, so the cluster changes nothing on this host. Next: pcs node "
+            "M2: node is in maintenance, so the cluster does not manage it. Next: pcs node "
             "unmaintenance M2\n"
             "readers: M1 has no address of the role reader\n"
             "writer: M2 is the writer\n"
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"},
+            "slave1: a slave (not listed in masters), so it is never promoted\n"},
         Situation{
             "refused",
             "configuration",
@@ -125,16 +126,16 @@ INSTANTIATE_TEST_SUITE_P(
             "pcs resource cleanup mysql node=M2\n"
             "writer: no other host could take over if M1 were lost\n"
             "writer: M1 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M2 has no address of the role reader: its state is HARD_OFFLINE\n"},
         Situation{
             "fenced",
             "configuration",
-            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
-            "cluster start M1\n"
+            "M1: node is offline. Next: if M1 is running, check its network, then pcs cluster "
+            "start M1; otherwise boot it\n"
             "writer: no other host could take over if M2 were lost\n"
             "writer: M2 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
             "no-quorum",
@@ -144,8 +145,8 @@ INSTANTIATE_TEST_SUITE_P(
             "missing nodes, which may be running; start the nodes that are down, or repair the "
             "network between the nodes (corosync-quorumtool)\n"
             "writer: no other host could take over if M2 were lost\n"
-            "M1: is out of this host's sight, and may be running\n"
-            "slave1: is out of this host's sight, and may be running\n"
+            "M1: not visible from this host, but may be running\n"
+            "slave1: not visible from this host, but may be running\n"
             "writer: M2 is the writer\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n"},
         Situation{
@@ -155,8 +156,8 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M1 would be promoted if M2 were lost: score 100, it is more than max_backlog "
             "behind\n"
             "writer: the constraint cli-prefer-mysql-clone prefers M1 for a limited time; it comes "
-            "from a move, and expires by itself\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "from a move, and expires automatically\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: every host has a reader address\n"}));
 
 // Here they were this project's own.
@@ -170,7 +171,7 @@ INSTANTIATE_TEST_SUITE_P(
             "writer: M1 is the writer\n"
             "writer: M2 would be promoted if M1 were lost: score 499, it replicates and is not "
             "behind\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
         Situation{
@@ -180,17 +181,18 @@ INSTANTIATE_TEST_SUITE_P(
             "host, left over from a ban or a move. Next: pcs resource clear mysql-clone M2\n"
             "writer: no other host could take over if M1 were lost\n"
             "writer: M1 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M2 has no address of the role reader: its state is ADMIN_OFFLINE\n",
             "3.0.0"},
         Situation{
             "maintenance",
             "configuration",
-            "cluster: maintenance-mode=true: the cluster changes nothing, whatever happens. Next: "
+            "cluster: maintenance-mode=true: the cluster manages nothing, and does not fail over. "
+            "Next: "
             "pcs property set maintenance-mode=false\n"
             "writer: no other host could take over if M1 were lost\n"
             "writer: M1 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
         Situation{
@@ -202,17 +204,17 @@ INSTANTIATE_TEST_SUITE_P(
             "cleanup mysql node=M2\n"
             "writer: no other host could take over if M1 were lost\n"
             "writer: M1 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: every host has a reader address\n",
             "3.0.0"},
         Situation{
             "fenced",
             "configuration",
-            "M1: is not in the cluster (offline). Next: boot M1, or start its cluster daemons: pcs "
-            "cluster start M1\n"
+            "M1: node is offline. Next: if M1 is running, check its network, then pcs cluster "
+            "start M1; otherwise boot it\n"
             "writer: no other host could take over if M2 were lost\n"
             "writer: M2 is the writer\n"
-            "slave1: never becomes the writer: a slave, not named in the parameter masters\n"
+            "slave1: a slave (not listed in masters), so it is never promoted\n"
             "readers: M1 has no address of the role reader: it is not in the cluster\n",
             "3.0.0"}));
 

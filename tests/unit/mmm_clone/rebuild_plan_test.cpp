@@ -49,7 +49,7 @@ protected:
         at_.writer.facts = writer_;
         at_.replicas.front().host.facts = other_;
         at_.term = term_;
-        return obstacle_to_rebuild(at_).value_or(RebuildObstacle{}).cause;
+        return obstacle_to_rebuild(at_).value_or(model::Advice{}).cause;
     }
 
     void expect_refusal(const std::string& words)

@@ -157,9 +157,9 @@ TEST(TheAnswerToWhy, HasProblemsFirstThenAdviceThenInformation)
 
     const auto text = run(cluster, "why").output;
 
-    const auto problem = text.find("slave1: is in standby");
+    const auto problem = text.find("slave1: node is in standby");
     const auto advice = text.find("load-threshold");
-    const auto information = text.find("writer: M1 is the writer");
+    const auto information = text.find("M1 is the writer.\n");
     EXPECT_LT(problem, advice) << text;
     EXPECT_LT(advice, information) << text;
     EXPECT_NE(information, std::string::npos) << text;
@@ -178,7 +178,7 @@ TEST(TheAnswerToWhy, IsWrappedOnATerminalWithTheNextStepOnItsOwnLine)
 
     EXPECT_THAT(
         reply.output,
-        ::testing::HasSubstr("slave1: is in standby.\n    Next: pcs node unstandby slave1\n"));
+        ::testing::HasSubstr("slave1: node is in standby.\n    Next: pcs node unstandby slave1\n"));
     for (const auto& line : split(reply.output, "\n")) {
         EXPECT_LE(line.size(), 40U) << line;
     }
@@ -217,9 +217,25 @@ TEST(TheStrictExitStatus, TellsRefusalsAndInvalidCommands)
     EXPECT_EQ(strict_status(run("show")), 0);
     EXPECT_EQ(strict_status(run("set_online M1")), 0);
     EXPECT_EQ(strict_status(run("set_online M9")), 1);
-    EXPECT_EQ(strict_status(Reply{"Error: Role writer has no IP."}), 1);
+    EXPECT_EQ(strict_status(Refused{"Error: Role writer has no IP."}), 1);
+    EXPECT_EQ(strict_status(Reply{"ERROR: a quoted check"}), 0) << "the words do not count";
+    for (const auto* line :
+         {"checks M9",
+          "checks --json M1 foo",
+          "why M9",
+          "move_role writer M9",
+          "set_ip 1.2.3.4 M1",
+          "switchover slave1",
+          "restart M9",
+          "promote M2",
+          "plan lose M9"}) {
+        EXPECT_EQ(strict_status(run(line)), 1) << line;
+    }
+    for (const auto* line : {"move_role writer M1", "set_active", "promote M1"}) {
+        EXPECT_EQ(strict_status(run(line)), 0) << line;
+    }
     EXPECT_EQ(strict_status(run("foo")), 2);
-    EXPECT_EQ(strict_status(Reply{"ERROR: Interrupted.", 130}), 130);
+    EXPECT_EQ(strict_status(Refused{"ERROR: Interrupted.", 130}), 130);
 }
 
 } // namespace

@@ -158,8 +158,8 @@ TEST(SetIp, ThatCannotBeAppliedIsTold)
 
     EXPECT_EQ(
         run(cluster, "set_active").output,
-        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved: Can't "
-        "move role to host with state REPLICATION_FAIL.");
+        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved.\n"
+        "ERROR: Can't move role to host with state REPLICATION_FAIL.");
     EXPECT_EQ(cluster.calls.back(), "option writer mmm-set-host=");
 }
 

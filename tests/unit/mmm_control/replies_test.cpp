@@ -88,7 +88,7 @@ TEST(Mode, IsActiveWhenAllIsManaged)
 TEST(Checks, PadHostAndCheckWhenBothAreAll)
 {
     const ATimeZone utc("UTC0");
-    const auto text = checks_reply(view({}), "all", "all");
+    const auto text = checks_reply(view({}), "all", "all").output;
 
     EXPECT_EQ(
         text,
@@ -111,7 +111,7 @@ TEST(Checks, OfOneHostPadTheCheckOnly)
     const ATimeZone cet("CET-1");
 
     EXPECT_EQ(
-        checks_reply(view({}), "M1", "all"),
+        checks_reply(view({}), "M1", "all").output,
         "M1  ping         [last change: 2025/11/21 11:00:00]  OK\n"
         "M1  mysql        [last change: 2025/11/21 11:00:00]  OK\n"
         "M1  rep_threads  [last change: 2025/11/21 11:00:00]  OK\n"
@@ -123,7 +123,7 @@ TEST(Checks, OfOneKindPadTheHostOnly)
     const ATimeZone utc("UTC0");
 
     EXPECT_EQ(
-        checks_reply(view({}), "all", "ping"),
+        checks_reply(view({}), "all", "ping").output,
         "M1      ping  [last change: 2025/11/21 10:00:00]  OK\n"
         "M2      ping  [last change: 2025/11/21 10:00:00]  OK\n"
         "slave1  ping  [last change: 2025/11/21 10:00:00]  OK\n");
@@ -134,7 +134,8 @@ TEST(Checks, OfOneKindOnOneHostAreOneLineWithoutItsBreak)
     const ATimeZone utc("UTC0");
 
     EXPECT_EQ(
-        checks_reply(view({}), "M1", "mysql"), "M1  mysql  [last change: 2025/11/21 10:00:00]  OK");
+        checks_reply(view({}), "M1", "mysql").output,
+        "M1  mysql  [last change: 2025/11/21 10:00:00]  OK");
 }
 
 TEST(Checks, KeepAMessageOnItsLine)
@@ -144,7 +145,7 @@ TEST(Checks, KeepAMessageOnItsLine)
     cluster.node("M1").attributes["mmm-checks-mysql"] = "mysql=0,1763719200,ERROR: a%0Ab%2C c";
 
     EXPECT_EQ(
-        checks_reply(view(cluster), "M1", "mysql"),
+        checks_reply(view(cluster), "M1", "mysql").output,
         "M1  mysql  [last change: 2025/11/21 10:00:00]  ERROR: a b, c");
 }
 
@@ -156,22 +157,22 @@ TEST(Checks, OfALostHostFailLikeMmms)
     cluster.view.status.fencing = {{.node = "M1", .success = true, .completed = 1763719203}};
 
     EXPECT_EQ(
-        checks_reply(view(cluster), "M1", "ping"),
+        checks_reply(view(cluster), "M1", "ping").output,
         "M1  ping  [last change: 2025/11/21 10:00:03]  ERROR: Could not ping 192.168.0.65");
 }
 
 TEST(Checks, RefuseAnUnknownCheckBeforeAnUnknownHost)
 {
-    EXPECT_EQ(checks_reply(view({}), "M9", "foo"), "ERROR: Unknown check 'foo'!");
-    EXPECT_EQ(checks_reply(view({}), "M1", "foo"), "ERROR: Unknown check 'foo'!");
-    EXPECT_EQ(checks_reply(view({}), "M9", "all"), "ERROR: Unknown host name 'M9'!");
-    EXPECT_EQ(checks_reply(view({}), "m1", "ping"), "ERROR: Unknown host name 'm1'!");
+    EXPECT_EQ(checks_reply(view({}), "M9", "foo").output, "ERROR: Unknown check 'foo'!");
+    EXPECT_EQ(checks_reply(view({}), "M1", "foo").output, "ERROR: Unknown check 'foo'!");
+    EXPECT_EQ(checks_reply(view({}), "M9", "all").output, "ERROR: Unknown host name 'M9'!");
+    EXPECT_EQ(checks_reply(view({}), "m1", "ping").output, "ERROR: Unknown host name 'm1'!");
 }
 
 TEST(Checks, TakeACheckForAWordAndNotForAPattern)
 {
-    EXPECT_EQ(checks_reply(view({}), "all", "p..g"), "ERROR: Unknown check 'p..g'!");
-    EXPECT_EQ(checks_reply(view({}), "all", "ping_ip"), "ERROR: Unknown check 'ping_ip'!");
+    EXPECT_EQ(checks_reply(view({}), "all", "p..g").output, "ERROR: Unknown check 'p..g'!");
+    EXPECT_EQ(checks_reply(view({}), "all", "ping_ip").output, "ERROR: Unknown check 'ping_ip'!");
 }
 
 TEST(AnInvalidCommandsReply, RepeatsTheLineAndHelps)

@@ -23,9 +23,9 @@ std::string unknown(std::string_view host)
     return cat("ERROR: Unknown host name '", host, "'!");
 }
 
-std::string already(std::string_view state)
+AlreadyDone already(std::string_view state)
 {
-    return cat("OK: This host is already ", state, ". Skipping command.");
+    return {cat("OK: This host is already ", state, ". Skipping command.")};
 }
 
 std::string wrong_state(const Host& host, Kind kind)

@@ -7,6 +7,7 @@
 
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/host/admin_order.h"
+#include "lib/tools/model/control/already_done.h"
 
 #include <optional>
 #include <string>
@@ -25,8 +26,8 @@ struct AdminPlan {
     bool operator==(const AdminPlan&) const = default;
 };
 
-/// What is said instead: MMM's refusals and "already there".
-using AdminDecision = std::variant<std::string, AdminPlan>;
+/// What is said instead: one of MMM's refusals, or "already there".
+using AdminDecision = std::variant<std::string, AlreadyDone, AdminPlan>;
 
 /// MMM's tests in MMM's order.
 AdminDecision plan_online(const ClusterStatus& status, const MmmView& roles, std::string_view host);

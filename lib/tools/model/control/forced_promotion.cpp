@@ -23,14 +23,14 @@ const Host* find_writer(const MmmView& roles)
     return found == roles.hosts.end() ? nullptr : &*found;
 }
 
-std::optional<std::string> refuse_for_writer(const MmmView& roles, const Host& host)
+std::optional<ForcedDecision> refuse_for_writer(const MmmView& roles, const Host& host)
 {
     const auto* writer = find_writer(roles);
     if (writer == nullptr) {
         return std::nullopt;
     }
     if (writer == &host && host.reachable) {
-        return cat("OK: '", host.name, "' is the writer already. Skipping command.");
+        return AlreadyDone{cat("OK: '", host.name, "' is the writer already. Skipping command.")};
     }
     if (!writer->reachable) {
         return cannot(

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/already_done.h"
 
 #include <optional>
 #include <string>
@@ -21,7 +22,7 @@ struct RefusedPromotion {
 /// Nothing of the kind yet: the cluster may be about to try, and to be refused again.
 struct NoRefusalYet {};
 
-using ForcedDecision = std::variant<std::string, NoRefusalYet, RefusedPromotion>;
+using ForcedDecision = std::variant<std::string, AlreadyDone, NoRefusalYet, RefusedPromotion>;
 
 /// A sentence when it must not or need not be done: passive mode, no quorum, there is a writer
 /// (also a lost one that nobody has fenced yet), the host is no master, or its server does not run

@@ -5,6 +5,7 @@
 #include "lib/tools/model/control/mode_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/host/host_state.h"
 #include "lib/tools/model/control/move_plan.h"
@@ -35,9 +36,9 @@ std::string cannot_switch(MonitorMode wanted, std::string_view why)
     return cat("ERROR: Can't switch into ", word(wanted), " mode: ", why, ".");
 }
 
-std::string already(MonitorMode wanted)
+AlreadyDone already(MonitorMode wanted)
 {
-    return cat("OK: Already in ", word(wanted), " mode.");
+    return {cat("OK: Already in ", word(wanted), " mode.")};
 }
 
 /// The database first, then the roles.
@@ -258,14 +259,9 @@ std::string not_switched_reply(MonitorMode wanted, std::string_view reason)
 
 std::string switched_without_move_reply(MonitorMode wanted, std::string_view told)
 {
-    constexpr std::string_view error = "ERROR: ";
-    if (told.starts_with(error)) {
-        told.remove_prefix(error.size());
-    }
-    return cat(
-        "ERROR: Switched into ",
+    return formatted(
+        "ERROR: Switched into {} mode, but a role assigned with set_ip was not moved.\n{}",
         word(wanted),
-        " mode, but a role assigned with set_ip was not moved: ",
         told);
 }
 
@@ -288,13 +284,15 @@ IpDecision plan_ip(
         return *refusal;
     }
     const bool there = find_address(*role, address)->hosts == std::vector{std::string(host)};
+    if (!role->exclusive && there) {
+        return AlreadyDone{set_reply(role->name, address, host)};
+    }
     if (!role->exclusive) {
-        return there ? set_reply(role->name, address, host)
-                     : not_set_reply(
-                           role->name,
-                           address,
-                           host,
-                           "the cluster itself spreads the addresses of a balanced role");
+        return not_set_reply(
+            role->name,
+            address,
+            host,
+            "the cluster itself spreads the addresses of a balanced role");
     }
     if (!status.quorate) {
         return not_set_reply(role->name, address, host, "this part of the cluster has no quorum");

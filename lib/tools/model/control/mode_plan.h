@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/already_done.h"
 
 #include <cstdint>
 #include <optional>
@@ -55,7 +56,7 @@ struct ModePlan {
 };
 
 /// A sentence when nothing is to be done or nothing can be.
-using ModeDecision = std::variant<std::string, ModePlan>;
+using ModeDecision = std::variant<std::string, AlreadyDone, ModePlan>;
 
 /// `wanted` is active, manual or passive.
 ModeDecision plan_mode(const ClusterView& view, const MmmView& roles, MonitorMode wanted);
@@ -83,7 +84,7 @@ struct IpPlan {
     bool operator==(const IpPlan&) const = default;
 };
 
-using IpDecision = std::variant<std::string, IpPlan>;
+using IpDecision = std::variant<std::string, AlreadyDone, IpPlan>;
 
 /// set_ip: MMM's tests in MMM's order.
 IpDecision plan_ip(

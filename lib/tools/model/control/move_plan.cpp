@@ -18,7 +18,7 @@ using State = MoveProgress::State;
 constexpr std::string_view look_again = " Now you can wait some time and check new roles info!";
 
 /// MMM's tests for an exclusive role, or nothing when all are passed.
-std::optional<std::string>
+std::optional<MoveDecision>
 refuse_like_mmm(const MmmView& roles, const ClusterRole& role, const Host& host, bool forced)
 {
     if (forced && !role.follows_promoted) {
@@ -44,7 +44,7 @@ refuse_like_mmm(const MmmView& roles, const ClusterRole& role, const Host& host,
             join(capable, ", "));
     }
     if (role.is_on(host.name)) {
-        return cat("OK: Role is on '", host.name, "' already. Skipping command.");
+        return AlreadyDone{cat("OK: Role is on '", host.name, "' already. Skipping command.")};
     }
     const bool at_home = !role.preferred_host.empty() && role.is_on(role.preferred_host);
     if (at_home && !forced && roles.mode == MonitorMode::active) {
@@ -151,7 +151,7 @@ MoveDecision
 plan_balanced(const ClusterStatus& status, const ClusterRole& role, std::string_view host)
 {
     if (!role.is_on(host)) {
-        return removed_reply(role.name, host);
+        return AlreadyDone{removed_reply(role.name, host)};
     }
     if (!status.quorate) {
         return no_quorum(role.name);

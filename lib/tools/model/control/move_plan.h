@@ -5,6 +5,7 @@
 #pragma once
 
 #include "lib/model/cluster/mmm_view.h"
+#include "lib/tools/model/control/already_done.h"
 
 #include <functional>
 #include <map>
@@ -34,8 +35,8 @@ struct MovePlan {
     bool operator==(const MovePlan&) const = default;
 };
 
-/// What is said instead of moving: MMM's refusals and "already there".
-using MoveDecision = std::variant<std::string, MovePlan>;
+/// What is said instead of moving: one of MMM's refusals, or "already there".
+using MoveDecision = std::variant<std::string, AlreadyDone, MovePlan>;
 
 /// The hosts that may hold an exclusive role.
 std::vector<std::string> capable_hosts(const MmmView& roles, const ClusterRole& role);

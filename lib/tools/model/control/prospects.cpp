@@ -20,9 +20,9 @@ namespace {
 
 constexpr std::string_view operator_ban = "cli-ban-";
 
-Prospect impossible(std::string cause, std::string next = {})
+Prospect impossible(std::string cause, NextStep next = {})
 {
-    return {.possible = false, .score = 0, .cause = std::move(cause), .next = std::move(next)};
+    return {{std::move(cause), std::move(next)}};
 }
 
 class Judge {
@@ -55,16 +55,11 @@ public:
                 return *std::move(found);
             }
         }
+        const auto score = *host_.promotion_score;
         return {
-            .possible = true,
-            .score = *host_.promotion_score,
-            .cause =
-                cat("may be promoted (score ",
-                    *host_.promotion_score,
-                    ": ",
-                    meaning_of_score(*host_.promotion_score),
-                    ")"),
-            .next = {}};
+            {formatted("may be promoted (score {}: {})", score, meaning_of_score(score))},
+            true,
+            score};
     }
 
 private:
@@ -78,9 +73,16 @@ private:
         return host_.progress && host_.progress->work == HostProgress::Work::stopping;
     }
 
-    [[nodiscard]] std::string cleanup() const
+    [[nodiscard]] NextStep set_online() const
     {
-        return cat("pcs resource cleanup ", roles_.database, " node=", host_.name);
+        return to_run("mmm_control set_online {}", host_.name);
+    }
+
+    [[nodiscard]] NextStep accept_loss() const
+    {
+        return alternative(
+            "; or accept the loss of any transactions that the host lacks: ",
+            mention("mmm_control promote --accept-loss {}", host_.name));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_membership() const
@@ -91,48 +93,44 @@ private:
         const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->unclean) {
             return impossible(
-                "is lost, and not fenced yet", cat("pcs stonith history show ", host_.name));
+                "node is lost, and has not been fenced yet",
+                to_run("pcs stonith history show {}", host_.name));
         }
         if (seen != nullptr && seen->pending) {
-            return impossible("is joining the cluster", "wait a moment");
+            return impossible("node is joining the cluster", "wait a moment");
         }
-        return impossible(
-            "is not in the cluster (offline)",
-            cat("boot ",
-                host_.name,
-                ", or start its cluster daemons: pcs cluster start ",
-                host_.name));
+        return impossible("node is offline", way_to_rejoin(host_.name));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_mode() const
     {
         return host_.mode == HostMode::master
                    ? std::nullopt
-                   : std::optional(impossible(
-                         "never becomes the writer: a slave, not named in the parameter masters"));
+                   : std::optional(
+                         impossible("a slave (not listed in masters), so it is never promoted"));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_operator() const
     {
-        if (host_.order.kind == AdminOrder::Kind::offline) {
-            return impossible(
-                "was set offline by an operator", cat("mmm_control set_online ", host_.name));
+        // set_online refuses while a standby keeps the server stopped.
+        if (host_.order.kind == AdminOrder::Kind::offline && !host_.standby) {
+            return impossible("set offline by an operator", set_online());
         }
         if (!host_.running &&
             !view_.configuration.permanent(host_.name, attribute_name("mmm-joining")).empty()) {
-            return impossible("has not got the cluster's data yet", "mmm_config apply");
+            return impossible("does not have the cluster's data yet", to_run("mmm_config apply"));
         }
         const auto* seen = view_.status.find_node(host_.name);
         if (seen != nullptr && seen->standby) {
             return impossible(
-                cat("is in standby",
+                cat("node is in standby",
                     is_shutting_down() ? cat(", and ", describe(*host_.progress)) : ""),
-                cat("pcs node unstandby ", host_.name));
+                to_run("pcs node unstandby {}", host_.name));
         }
         if (host_.maintenance) {
             return impossible(
-                "is in maintenance, so the cluster changes nothing on this host",
-                cat("pcs node unmaintenance ", host_.name));
+                "node is in maintenance, so the cluster does not manage it",
+                to_run("pcs node unmaintenance {}", host_.name));
         }
         for (const auto& ban : view_.status.bans) {
             const bool matters = host_.mode == HostMode::master || !ban.promoted_only;
@@ -149,7 +147,7 @@ private:
     {
         return host_.running || starts_databases(view_, roles_)
                    ? std::nullopt
-                   : std::optional(impossible("its server does not run", "crm_mon -1rf"));
+                   : std::optional(impossible("the server is not running", to_run("crm_mon -1rf")));
     }
 
     [[nodiscard]] Prospect banned(const Ban& ban) const
@@ -160,14 +158,19 @@ private:
                 cat("the cluster is in MANUAL mode, in which ",
                     join(roles_.pinned, " or "),
                     " stays the writer"),
-                cat("mmm_control set_active",
+                advise(
+                    "{}{}",
+                    to_run("mmm_control set_active"),
                     role == roles_.roles.end()
-                        ? ""
-                        : cat(", or mmm_control move_role ", role->name, " ", host_.name)));
+                        ? NextStep()
+                        : alternative(
+                              ", or ",
+                              mention("mmm_control move_role {} {}", role->name, host_.name))));
         }
         if (ban.constraint.starts_with(take_over_pin)) {
             return impossible(
-                "the take-over of the running database has not finished", "mmm_config apply");
+                "the take-over of the running database has not finished",
+                to_run("mmm_config apply"));
         }
         const auto what =
             cat("the constraint ",
@@ -177,11 +180,12 @@ private:
         return ban.constraint.starts_with(operator_ban)
                    ? impossible(
                          cat(what, ", left over from a ban or a move"),
-                         cat("pcs resource clear ", ban.resource, " ", host_.name))
+                         to_run("pcs resource clear {} {}", ban.resource, host_.name))
                    : impossible(
                          what,
-                         cat("if you do not want this constraint: pcs constraint delete ",
-                             ban.constraint));
+                         advise(
+                             "if you do not want this constraint: {}",
+                             to_run("pcs constraint delete {}", ban.constraint)));
     }
 
     /// The newest failure of the database here; a promotion's first, since that says most.
@@ -256,35 +260,25 @@ private:
                     told_reason(*failure),
                     until.empty() ? "" : cat("; ", until));
         }
+        const bool is_last_resort =
+            failure != nullptr && failure->task == "promote" && roles_.writer().empty();
         return impossible(
             std::move(cause),
-            cat("fix the cause, then ",
-                cleanup(),
-                failure == nullptr ? "" : override_of(*failure)));
-    }
-
-    /// Only where nothing else is left: while there is a writer nothing has to be given up.
-    [[nodiscard]] std::string override_of(const FailedAction& failure) const
-    {
-        const bool has_writer = std::ranges::any_of(roles_.hosts, &Host::promoted);
-        return has_writer || failure.task != "promote"
-                   ? std::string{}
-                   : cat("; or accept the loss of any transactions that the host lacks: "
-                         "mmm_control promote --accept-loss ",
-                         host_.name);
+            advise(
+                "fix the cause, then {}{}",
+                to_run("pcs resource cleanup {} node={}", roles_.database, host_.name),
+                is_last_resort ? accept_loss() : NextStep()));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_refusal() const
     {
         const auto& refusal = host_.standing_refusal(roles_.writer());
-        return refusal.empty()
-                   ? std::nullopt
-                   : std::optional(impossible(
-                         cat("its promotion is refused: ", refusal),
-                         cat("fix the cause, and the host is promoted automatically; or accept the "
-                             "loss of any transactions that the host lacks: mmm_control promote "
-                             "--accept-loss ",
-                             host_.name)));
+        return refusal.empty() ? std::nullopt
+                               : std::optional(impossible(
+                                     cat("its promotion is refused: ", refusal),
+                                     advise(
+                                         "fix the cause, and the host is promoted automatically{}",
+                                         accept_loss())));
     }
 
     /// Nobody could open its server.
@@ -328,13 +322,12 @@ private:
                 writer->name,
                 reason()),
             host_.series->family == writer->series->family
-                ? cat("upgrade ", host_.name, "; replication then resumes where it stopped")
-                : cat("install ",
+                ? advise("upgrade {}; replication then resumes where it stopped", host_.name)
+                : advise(
+                      "install {} on {}, then: {}",
                       display_name(*writer->series),
-                      " on ",
                       host_.name,
-                      ", then: mmm_clone ",
-                      host_.name));
+                      mention("mmm_clone {}", host_.name)));
     }
 
     [[nodiscard]] std::optional<Prospect> look_at_server() const
@@ -344,9 +337,12 @@ private:
         }
         if (!host_.running) {
             return impossible(
-                cat("its server does not run",
+                cat("the server is not running",
                     host_.reason == "the server does not run" ? "" : reason()),
-                cat("find the cause with crm_mon -1 and in the log of ", host_.name));
+                advise(
+                    "look for the cause in {} and in the error log on {}",
+                    mention("crm_mon -1"),
+                    host_.name));
         }
         return std::nullopt;
     }
@@ -354,8 +350,7 @@ private:
     [[nodiscard]] std::optional<Prospect> look_at_recovery() const
     {
         if (host_.state == HostState::admin_offline) {
-            return impossible(
-                "was set offline by an operator", cat("mmm_control set_online ", host_.name));
+            return impossible("set offline by an operator", set_online());
         }
         // What waits for its own recovery may be promoted when nobody else is there.
         if (host_.state == HostState::awaiting_recovery && host_.promotion_score.value_or(0) <= 0) {
@@ -374,18 +369,25 @@ private:
         case HostReason::other_master:
             return impossible(
                 host_.reason,
-                "start the other master, or continue without it: mmm_control set_active");
+                advise(
+                    "start the other master{}",
+                    alternative(", or continue without it: ", mention("mmm_control set_active"))));
         case HostReason::kept_out:
         case HostReason::recovery:
-            return impossible(host_.reason, cat("mmm_control set_online ", host_.name));
+            return impossible(host_.reason, set_online());
         case HostReason::flapping:
             return impossible(
-                host_.reason, cat("find out why, then mmm_control set_online ", host_.name));
+                host_.reason, advise("find out why it keeps failing, then {}", set_online()));
         case HostReason::data_in_doubt:
             return impossible(
                 host_.reason,
-                roles_.writer().empty() ? cat("mmm_control set_online ", host_.name)
-                                        : cat("mmm_control compare ", host_.name));
+                advise(
+                    "wait for the automatic comparison, or start it now: {}{}",
+                    to_run("mmm_control compare {}", host_.name),
+                    roles_.writer().empty() ? alternative(
+                                                  "; or accept its data unchecked: ",
+                                                  mention("mmm_control set_online {}", host_.name))
+                                            : NextStep()));
         case HostReason::frozen:
             return impossible(host_.reason, "check the network and the parameter ping_ips");
         case HostReason::quarantine:
@@ -394,7 +396,7 @@ private:
         case HostReason::other:
             break;
         }
-        return impossible(cat("is quarantined: ", host_.reason), way_out_of_quarantine(host_));
+        return impossible(cat("quarantined: ", host_.reason), way_out_of_quarantine(host_));
     }
 
     [[nodiscard]] std::string reason() const
@@ -418,7 +420,7 @@ private:
                     meaning_of_score(*host_.promotion_score),
                     ")",
                     reason()),
-                cat("mmm_control checks ", host_.name));
+                to_run("mmm_control checks {}", host_.name));
         }
         return std::nullopt;
     }
@@ -471,13 +473,33 @@ std::string next_writer(const ClusterView& view, const MmmView& roles)
     return may_take_over && cluster_acts(view, roles) ? best : std::string();
 }
 
-std::string way_out_of_quarantine(const Host& host)
+NextStep way_to_rejoin(const std::string& node)
 {
-    return cat(
-        "on that host, list any extra transactions with mmm_control quarantine ",
+    return advise(
+        "if {} is running, check its network, then {}; otherwise boot it",
+        node,
+        mention("pcs cluster start {}", node));
+}
+
+NextStep way_after_failed_fencing(const ClusterFencing& fencing, const std::string& node)
+{
+    const auto cleanup = to_run("pcs stonith history cleanup {}", node);
+    return contains(fencing.only_by_lease, node)
+               ? advise(
+                     "see why its lease was not enough (grep fence_mmm_lease "
+                     "/var/log/pacemaker/pacemaker.log), then {}",
+                     cleanup)
+               : advise("fix the fencing device, then {}", cleanup);
+}
+
+NextStep way_out_of_quarantine(const Host& host)
+{
+    return advise(
+        "on {}, list its extra transactions with {}; apply any that you need on the writer, then "
+        "{}",
         host.name,
-        ", apply those you need on the writer, then mmm_clone ",
-        host.name);
+        mention("mmm_control quarantine {}", host.name),
+        to_run("mmm_clone {}", host.name));
 }
 
 std::string way_in(const Host& host)
@@ -506,7 +528,7 @@ std::string_view meaning_of_score(int score)
         return "another host or the application could not get to its server";
     }
     if (score > score::detached) {
-        return "somebody set it read-only while it was the writer";
+        return "it became read-only while it was the writer";
     }
     if (score > score::behind) {
         return "it does not reach its source and may lack transactions";

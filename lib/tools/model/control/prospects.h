@@ -3,6 +3,7 @@
 // Whether each host could become the writer, and if not, why. Pure.
 #pragma once
 
+#include "lib/model/cluster/cluster_fencing.h"
 #include "lib/model/cluster/failure_expiry.h"
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/tools/model/control/remark.h"
@@ -29,11 +30,10 @@ enum class Obstacle {
 };
 
 /// Whether the cluster would promote a host if there were no writer.
-struct Prospect {
+/// The cause follows the name of the host: "node is in standby".
+struct Prospect : Advice {
     bool possible = false;
     int score = 0;
-    std::string cause; ///< after the name of the host: "is in standby"
-    std::string next;
     Obstacle obstacle = Obstacle::none;
 };
 
@@ -49,8 +49,14 @@ std::string next_writer(const ClusterView& view, const MmmView& roles);
 
 std::string_view meaning_of_score(int score);
 
+/// What brings back a node that has left the cluster, whether or not its machine is running.
+NextStep way_to_rejoin(const std::string& node);
+
+/// What to do when the last attempt to fence a node has failed.
+NextStep way_after_failed_fencing(const ClusterFencing& fencing, const std::string& node);
+
 /// What brings a quarantined host back.
-std::string way_out_of_quarantine(const Host& host);
+NextStep way_out_of_quarantine(const Host& host);
 
 /// What lets the agent of a host into its server again.
 std::string way_in(const Host& host);

@@ -5,29 +5,46 @@
 
 #include "lib/base/cat.h"
 #include "lib/base/json.h"
+#include "lib/model/server/advice.h"
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace mmm::model {
 
-struct Remark {
+struct Remark : Advice {
+    Remark() = default;
+
+    Remark(
+        std::string about,
+        std::string why,
+        NextStep step = {},
+        std::vector<std::string> causes = {})
+        : Advice{std::move(why), std::move(step)}
+        , subject(std::move(about))
+        , because(std::move(causes))
+    {
+    }
+
     std::string subject; ///< "cluster", "writer", "failover", "readers", "backup", or a host
-    std::string cause;
-    std::string next = {}; ///< what the operator can do; empty when nothing has to be done
     /// Hosts, and codes of findings. If one of these has a problem, this remark only follows from
     /// it.
-    std::vector<std::string> because = {};
+    std::vector<std::string> because;
 
     bool operator==(const Remark&) const = default;
 };
 
-/// "M2: is in standby. Next: pcs node unstandby M2"
+/// "M2: node is in standby. Next: pcs node unstandby M2"
 inline std::string to_text(const Remark& remark)
 {
     return cat(
-        remark.subject, ": ", remark.cause, remark.next.empty() ? "" : ". Next: ", remark.next);
+        remark.subject,
+        ": ",
+        remark.cause,
+        remark.next.empty() ? "" : ". Next: ",
+        remark.next.text());
 }
 
 inline Json remark_json(const Remark& remark)
@@ -35,7 +52,7 @@ inline Json remark_json(const Remark& remark)
     return Json::object(
         {{"subject", remark.subject},
          {"cause", remark.cause},
-         {"next", Json::text_or_null(remark.next)}});
+         {"next", Json::text_or_null(remark.next.text())}});
 }
 
 /// Makes text of seconds since the epoch.

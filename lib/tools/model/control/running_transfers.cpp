@@ -77,7 +77,7 @@ Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node)
 {
     const auto& host = node.name;
     const auto state = told_by(node);
-    const auto again = cat("mmm_clone ", host);
+
     if (!has_transfer_resource(status, host) && gives_data(status, host)) {
         return {
             host,
@@ -91,9 +91,10 @@ Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node)
                 ? describe(*state)
                 : "its server is kept stopped by a constraint left over from a data copy that has "
                   "ended",
-            cat(again,
-                "; or, if the host's data is correct, pcs constraint delete ",
-                transfer_ban(host))};
+            advise(
+                "{}; or, if the host's data is correct, {}",
+                to_run("mmm_clone {}", host),
+                mention("pcs constraint delete {}", transfer_ban(host)))};
     }
     if (!node.online) {
         return {
@@ -105,7 +106,10 @@ Remark explain_transfer(const ClusterStatus& status, const ClusterNode& node)
     return {
         host,
         state ? describe(*state) : "is about to be rebuilt from another host's data",
-        is_done ? "" : cat(again, " shows the progress; Ctrl-C in that command cancels the copy")};
+        is_done ? NextStep()
+                : advise(
+                      "{} shows the progress; Ctrl-C in that command cancels the copy",
+                      mention("mmm_clone {}", host))};
 }
 
 } // namespace mmm::model

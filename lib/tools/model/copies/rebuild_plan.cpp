@@ -15,18 +15,21 @@ namespace mmm::clone {
 
 namespace {
 
-using Hindrance = std::optional<RebuildObstacle>;
+using model::Advice;
+using model::advise;
+using model::to_run;
+using Hindrance = std::optional<Advice>;
 
-RebuildObstacle for_a_person(std::string cause, const std::string& host)
+Advice for_a_person(std::string cause, const std::string& host)
 {
-    return {std::move(cause), cat("if its data may go: mmm_clone ", host)};
+    return {std::move(cause), advise("if its data may go: {}", to_run("mmm_clone {}", host))};
 }
 
 Hindrance in_the_cluster(const RebuildSituation& at)
 {
     const auto& name = at.self.name;
     if (const auto possible = check_target(at.cluster, at.roles, {.to = name}); !possible) {
-        return RebuildObstacle{possible.error().message, "mmm_control why"};
+        return Advice{possible.error().message, to_run("mmm_control why")};
     }
     const bool is_joining =
         !at.cluster.configuration.permanent(name, model::attribute_name("mmm-joining")).empty();
@@ -34,40 +37,40 @@ Hindrance in_the_cluster(const RebuildSituation& at)
         at.roles.find_host(name)->state == model::HostState::admin_offline ||
         std::ranges::any_of(at.roles.hosts, &model::Host::maintenance) ||
         !at.roles.unmanaged.empty()) {
-        return RebuildObstacle{
+        return Advice{
             "an operator is at work (maintenance, standby, set_offline, or a mode other than "
             "ACTIVE)",
-            cat("finish that work, or mmm_clone ", name)};
+            advise("finish that work, or {}", to_run("mmm_clone {}", name))};
     }
     if (at.notes.was_just_rebuilt(at.now)) {
-        return RebuildObstacle{
+        return Advice{
             "it was rebuilt less than a day ago",
-            cat("find out why it broke again, then mmm_clone ", name)};
+            advise("find out why it broke again, then {}", to_run("mmm_clone {}", name))};
     }
     return std::nullopt;
 }
 
 Hindrance on_the_disk(const RebuildSituation& at)
 {
-    const auto next =
-        cat("mount the disk; if the data belongs where it is now: mmm_clone ", at.self.name);
+    const auto next = advise(
+        "mount the disk; if the data belongs where it is now: {}",
+        to_run("mmm_clone {}", at.self.name));
     if (!at.missing_mount.empty()) {
-        return RebuildObstacle{
-            cat(at.missing_mount, " is in /etc/fstab, but is not mounted"), next};
+        return Advice{cat(at.missing_mount, " is in /etc/fstab, but is not mounted"), next};
     }
     if (at.notes.data_place.empty()) {
-        return RebuildObstacle{
+        return Advice{
             "its server has never run here, so it is unknown which disk the data belongs on", next};
     }
     if (at.notes.data_place != at.data_place) {
-        return RebuildObstacle{
+        return Advice{
             cat("its data was in ", at.notes.data_place, ", and would now be in ", at.data_place),
             next};
     }
     if (!at.old_data.empty()) {
-        return RebuildObstacle{
+        return Advice{
             cat("older data is still in ", at.old_data),
-            "if that is not needed, on that host: mmm_restore --remove-old"};
+            advise("if that is not needed, on that host: {}", to_run("mmm_restore --remove-old"))};
     }
     return std::nullopt;
 }
@@ -111,9 +114,11 @@ Hindrance at_the_writer(const RebuildSituation& at)
                                       !host.promoted && host.bystander.empty();
                            });
     if (acknowledges && !has_other && !at.is_place_purged) {
-        return RebuildObstacle{
+        return Advice{
             "it is the last replica that acknowledges the writer's commits",
-            cat("bring another replica back; or, when writes may pause: mmm_clone ", at.self.name)};
+            advise(
+                "bring another replica back; or, when writes may pause: {}",
+                to_run("mmm_clone {}", at.self.name))};
     }
     return std::nullopt;
 }
@@ -201,9 +206,9 @@ Hindrance at_the_other_replicas(const RebuildSituation& at)
         std::ranges::any_of(at.replicas, has_applied_it)) {
         return std::nullopt;
     }
-    return RebuildObstacle{
+    return Advice{
         "no other replica has applied that transaction, so the writer's data may be the wrong one",
-        cat("mmm_control compare ", at.self.name)};
+        to_run("mmm_control compare {}", at.self.name)};
 }
 
 Hindrance in_an_administrators_work(const RebuildSituation& at)
@@ -231,7 +236,7 @@ Hindrance in_an_administrators_work(const RebuildSituation& at)
 
 } // namespace
 
-std::optional<RebuildObstacle> obstacle_to_rebuild(const RebuildSituation& at)
+std::optional<Advice> obstacle_to_rebuild(const RebuildSituation& at)
 {
     // Each relies on those before it.
     for (const auto look :
@@ -248,14 +253,13 @@ std::optional<RebuildObstacle> obstacle_to_rebuild(const RebuildSituation& at)
     return std::nullopt;
 }
 
-std::optional<RebuildObstacle>
-other_rebuild(const model::ClusterView& cluster, const std::string& host)
+std::optional<Advice> other_rebuild(const model::ClusterView& cluster, const std::string& host)
 {
     for (const auto& resource : cluster.configuration.resources) {
         const auto* target = cluster.status.find_node(model::value_of(resource.parameters, "to"));
         if (resource.agent == "ocf:mmm:transfer" && target != nullptr && target->online &&
             target->name != host) {
-            return RebuildObstacle{
+            return Advice{
                 cat(target->name, " is getting new data first"),
                 cat("wait; if no copy is running: pcs resource delete ", resource.id)};
         }
@@ -263,18 +267,18 @@ other_rebuild(const model::ClusterView& cluster, const std::string& host)
     return std::nullopt;
 }
 
-std::optional<RebuildObstacle> obstacle_in_plan(const ClonePlan& plan)
+std::optional<Advice> obstacle_in_plan(const ClonePlan& plan)
 {
     if (!plan.free || !plan.has_room) {
-        return RebuildObstacle{
+        return Advice{
             "its disk is not known to have room for the old data and the new",
-            cat("free disk space, or mmm_clone --discard ", plan.to)};
+            advise("free disk space, or {}", model::mention("mmm_clone --discard {}", plan.to))};
     }
     if (plan.holds_server || !plan.writes_wait.empty()) {
-        return RebuildObstacle{
+        return Advice{
             plan.writes_wait.empty() ? cat("the copy would stop the server of ", plan.from)
                                      : cat("writes would wait ", plan.writes_wait),
-            cat("at a quiet time: mmm_clone ", plan.to)};
+            advise("at a quiet time: {}", to_run("mmm_clone {}", plan.to))};
     }
     return std::nullopt;
 }

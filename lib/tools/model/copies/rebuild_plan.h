@@ -6,6 +6,7 @@
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/notes/host_notes.h"
+#include "lib/model/server/advice.h"
 #include "lib/model/writer/host_facts.h"
 #include "lib/tools/model/copies/clone_plan.h"
 
@@ -55,20 +56,15 @@ struct RebuildSituation {
     std::string old_data;      ///< the directory in which an earlier replacement has left data
 };
 
-struct RebuildObstacle {
-    std::string cause;
-    std::string next;
-};
-
 /// Empty if the host may lose its data now. Asked before the copy, and again before the exchange.
-std::optional<RebuildObstacle> obstacle_to_rebuild(const RebuildSituation& at);
+std::optional<model::Advice> obstacle_to_rebuild(const RebuildSituation& at);
 
 /// Empty if no other host is getting data, or is about to.
-std::optional<RebuildObstacle>
+std::optional<model::Advice>
 other_rebuild(const model::ClusterView& cluster, const std::string& host);
 
 /// Empty if this copy disturbs nobody, and leaves the old data where it is.
-std::optional<RebuildObstacle> obstacle_in_plan(const ClonePlan& plan);
+std::optional<model::Advice> obstacle_in_plan(const ClonePlan& plan);
 
 /// True if the host has transactions that the writer lacks. Without an obstacle, no client was told
 /// of them; they have to be saved all the same.

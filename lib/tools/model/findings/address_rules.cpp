@@ -14,7 +14,7 @@ namespace {
 void check_addresses(Review& at)
 {
     std::vector<std::string> missing;
-    Remark found{"writer", "", "crm_mon -1rf", {"no_writer", "writer_address"}};
+    Remark found{"writer", "", to_run("crm_mon -1rf"), {"no_writer", "writer_address"}};
     for (const auto& role : at.roles.roles) {
         const bool is_set = at.roles.mode == MonitorMode::passive && !role.set_host.empty();
         if (is_set || (role.follows_promoted && !at.roles.standby_of().empty())) {
@@ -33,7 +33,9 @@ void check_addresses(Review& at)
             found = {
                 "readers",
                 at.why_failed(role.name),
-                cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", role.resource),
+                advise(
+                    "find the cause with crm_mon -1rf, then {}",
+                    to_run("pcs resource cleanup {}", role.resource)),
                 {"database_disabled", "setting_missing"}};
             if (const auto held = find_holdback(at.seen, role.name)) {
                 found.cause = cat(": ", held->cause);
@@ -93,7 +95,7 @@ void explain_missing_reader(Review& at, const ClusterRole& role, const Host& hos
         const auto cause =
             cat(fact, ": the constraint ", ban->constraint, " keeps the addresses off this host");
         if (ban->constraint.starts_with("cli-ban-")) {
-            at.add({"readers", cause, cat("pcs resource clear ", ban->resource, " ", host.name)})
+            at.add({"readers", cause, to_run("pcs resource clear {} {}", ban->resource, host.name)})
                 .is_ordered = true;
         } else {
             at.inform({"readers", cause});
@@ -102,7 +104,7 @@ void explain_missing_reader(Review& at, const ClusterRole& role, const Host& hos
         at.add(
             {"readers",
              fact + failed,
-             cat("fix the cause, then pcs resource cleanup ", role.resource),
+             advise("fix the cause, then {}", to_run("pcs resource cleanup {}", role.resource)),
              {"address_down"}});
     } else if (
         std::ssize(role.addresses) <

@@ -57,8 +57,10 @@ void check_writer_reached(Review& at, const Host& host)
         is_lost_to_all(at, host)) {
         at.add({host.name,
                 "its server does not answer, and the cluster was told to leave it alone",
-                cat("start the server, or: ",
-                    order != nullptr ? order->next : cat("pcs node unmaintenance ", host.name))})
+                advise(
+                    "start the server, or: {}",
+                    order != nullptr ? order->next
+                                     : to_run("pcs node unmaintenance {}", host.name))})
             .headline = at.writer_but(trouble);
     }
 }
@@ -71,8 +73,9 @@ void check_writer_has_room(Review& at, const Host& host)
     const auto before = at.made.findings.size();
     add_trouble(at, host, Trouble::no_connections, "it has run out of connections");
     if (at.made.findings.size() > before && host.commit_wait) { // more would only wait too
-        at.made.findings.back().next =
-            "first end the wait of its commits, which hold their connections (mmm_control why)";
+        at.made.findings.back().next = advise(
+            "first end the wait of its commits, which hold their connections ({})",
+            mention("mmm_control why"));
     }
 }
 
@@ -125,16 +128,21 @@ void check_state_files(Review& at, const Host& host)
 
 void check_damage(Review& at, const Host& host)
 {
-    const auto before = at.made.findings.size();
-    add_trouble(at, host, Trouble::damage, "");
-    // The agent does not know the best candidate.
-    if (at.made.findings.size() > before && host.promoted) {
-        const auto next = next_writer(at.view, at.roles);
-        at.made.findings.back().next = cat(
-            next.empty() ? "make another host the writer" : cat("mmm_control switchover ", next),
-            ", check the disk, then mmm_clone ",
-            host.name);
+    const auto doubt = std::ranges::find(host.doubts, Trouble::damage, &Doubt::trouble);
+    if (doubt == host.doubts.end()) {
+        return;
     }
+    // The agent knows neither the best candidate nor whether a clone is possible.
+    auto step = advise("check the disk, then {}", to_run("mmm_clone {}", host.name));
+    if (host.promoted) {
+        const auto next = next_writer(at.view, at.roles);
+        step = advise(
+            "{}, check the disk, then {}",
+            next.empty() ? "make another host the writer"
+                         : to_run("mmm_control switchover {}", next),
+            mention("mmm_clone {}", host.name));
+    }
+    at.add({host.name, doubt->cause, step}).shown = cat("host ", host.name, ": ", doubt->cause);
 }
 
 } // namespace

@@ -70,16 +70,31 @@ void check_quorum(Review& at)
     auto& found = at.add(
         {"cluster",
          cat(fact, " (", count, names, "), ", effect),
-         cat(missing.empty()
-                 ? ""
-                 : "run mmm_control status on the missing nodes, which may be running; ",
-             "start the nodes that are down, or repair the network between the nodes "
-             "(corosync-quorumtool)")});
+         advise(
+             "{}start the nodes that are down, or repair the network between the nodes "
+             "(corosync-quorumtool)",
+             missing.empty() ? NextStep()
+                             : advise(
+                                   "run {} on the missing nodes, which may be running; ",
+                                   mention("mmm_control status")))});
     found.headline =
         at.may_miss_writer()
             ? "This host has no quorum, so it cannot know whether another host is the writer."
             : at.writer_but("the cluster has no quorum");
     found.shown = fact;
+}
+
+/// Fencing that is merely under way is no sign of a broken device.
+std::string way_to_fenced(const ClusterFencing& fencing, const std::string& node)
+{
+    return formatted(
+        "{}{}, or power the node off by hand and then: pcs stonith confirm {}",
+        fencing.works() ? "wait for the fencing; if it does not finish, " : "",
+        contains(fencing.only_by_lease, node)
+            ? "see why its lease is not enough (grep fence_mmm_lease "
+              "/var/log/pacemaker/pacemaker.log)"
+            : formatted("check the fencing device (pcs stonith history show {})", node),
+        node);
 }
 
 void check_lost_nodes(Review& at)
@@ -93,16 +108,12 @@ void check_lost_nodes(Review& at)
     for (const auto& node : at.view.status.nodes) {
         if (node.unclean && fencing.enabled) {
             at.add({"cluster",
-                    cat(node.name,
-                        " is lost and not fenced yet",
-                        contains(fencing.failed, node.name) ? " (the last attempt failed)" : "",
-                        ": its roles do not fail over until the node is known to be off"),
-                    cat(contains(fencing.only_by_lease, node.name)
-                            ? "see why its lease is not enough (grep fence_mmm_lease "
-                              "/var/log/pacemaker/pacemaker.log"
-                            : cat("check the fencing device (pcs stonith history show ", node.name),
-                        "), or power the node off by hand and then: pcs stonith confirm ",
-                        node.name)})
+                    formatted(
+                        "{} is lost and has not been fenced yet{}; its roles cannot fail over "
+                        "until it is",
+                        node.name,
+                        contains(fencing.failed, node.name) ? " (the last attempt failed)" : ""),
+                    way_to_fenced(fencing, node.name)})
                 .host = node.name;
         }
     }
@@ -116,7 +127,7 @@ void check_votes(Review& at)
         if (at.roles.find_host(node) == nullptr) {
             at.add({"cluster",
                     cat("the node ", node, " is offline, so its vote is missing"),
-                    cat("pcs cluster start ", node),
+                    way_to_rejoin(node),
                     {"no_quorum"}})
                 .host = node;
         }
@@ -128,7 +139,8 @@ void check_votes(Review& at)
              "the quorum device does not vote",
              "corosync-qdevice-tool -s shows the connection to the device"});
     } else if (votes && offline.empty() && votes->present() < votes->expected) {
-        at.add({"cluster", "Corosync expects more votes than it has", "corosync-quorumtool"});
+        at.add(
+            {"cluster", "Corosync expects more votes than it has", to_run("corosync-quorumtool")});
     }
 }
 
@@ -171,7 +183,9 @@ void check_fencing_set_up(Review& at)
         at.add({"cluster",
                 cat(fact,
                     ": a lost host may keep accepting writes while another host is made writable"),
-                cat("configure a fencing device, then pcs property set ", name, "=true")})
+                advise(
+                    "configure a fencing device, then {}",
+                    mention("pcs property set {}=true", name))})
             .shown = fact;
         return;
     }
@@ -232,7 +246,9 @@ void check_fence_devices(Review& at)
                  " does not run",
                  held ? cat(": ", held->cause) : ""),
              held ? held->next
-                  : cat("find the cause with crm_mon -1, then pcs stonith cleanup ", device)});
+                  : advise(
+                        "find the cause with crm_mon -1, then {}",
+                        to_run("pcs stonith cleanup {}", device))});
     }
     for (const auto& [host, device] : fencing.misdirected) {
         at.add({"cluster",
@@ -257,7 +273,7 @@ void check_fence_devices(Review& at)
     for (const auto& host : fencing.failed) {
         at.add({"cluster",
                 cat("the last attempt to fence ", host, " failed"),
-                cat("repair the fencing device, then pcs stonith history cleanup ", host),
+                way_after_failed_fencing(fencing, host),
                 {"not_fenced"}})
             .host = host;
     }
@@ -281,14 +297,14 @@ void check_passive(Review& at)
     if (at.view.status.maintenance_mode) {
         at.add(
             {"cluster",
-             "maintenance-mode=true: the cluster changes nothing, whatever happens",
-             "pcs property set maintenance-mode=false"});
+             "maintenance-mode=true: the cluster manages nothing, and does not fail over",
+             to_run("pcs property set maintenance-mode=false")});
     } else if (at.roles.cause == set_passive_cause) {
         at.add(
             {"cluster",
              "PASSIVE: the database and its roles are unmanaged, so the cluster does not start, "
              "stop or move them",
-             "mmm_control set_active"});
+             to_run("mmm_control set_active")});
     } else {
         for (const auto& name : at.roles.unmanaged) {
             at.add(
@@ -296,7 +312,7 @@ void check_passive(Review& at)
                  cat(name,
                      " is unmanaged (is-managed=false): the cluster does not start, stop or move "
                      "it"),
-                 cat("pcs resource manage ", name)});
+                 to_run("pcs resource manage {}", name)});
         }
     }
 }
@@ -307,7 +323,7 @@ void check_disabled(Review& at)
         at.add(
             {"cluster",
              "stop-all-resources=true: every resource is stopped",
-             "pcs property set stop-all-resources=false"});
+             to_run("pcs property set stop-all-resources=false")});
     }
     const auto target = value_of(at.roles.definition.meta, "target-role");
     if (contains({"stopped", "slave", "unpromoted"}, to_lower(target))) {
@@ -315,7 +331,7 @@ void check_disabled(Review& at)
         at.add(
             {"cluster",
              cat("the database is configured not to be ", action, " (target-role=", target, ")"),
-             cat("pcs resource enable ", at.roles.database_clone)});
+             to_run("pcs resource enable {}", at.roles.database_clone)});
     }
 }
 
@@ -324,13 +340,15 @@ void check_blocked(Review& at)
     for (const auto& each : at.view.status.instances) {
         if (each.blocked) {
             const auto fact = cat("resource ", each.id, " is blocked on ", join(each.nodes, ", "));
-            at.add({"cluster",
-                    cat("the ",
-                        fact,
-                        ": an action failed, and the cluster is not allowed to retry it",
-                        at.why_failed(each.id)),
-                    cat("fix the cause, then pcs resource cleanup ",
-                        each.number ? each.collection : each.id)})
+            at.add(
+                  {"cluster",
+                   cat("the ",
+                       fact,
+                       ": an action failed, and the cluster is not allowed to retry it",
+                       at.why_failed(each.id)),
+                   advise(
+                       "fix the cause, then {}",
+                       to_run("pcs resource cleanup {}", each.number ? each.collection : each.id))})
                 .shown = cat(fact, " and needs an operator");
         }
     }
@@ -364,7 +382,7 @@ void check_alerts(Review& at)
             at.add(
                 {"cluster",
                  cat("the alert ", alert.id, " misses the events of ", join(names, ", ")),
-                 "mmm_config alerts"});
+                 to_run("mmm_config alerts")});
         }
     }
 }

@@ -20,7 +20,7 @@ Finding& add_doubt(Review& at, const Host& host, const Doubt& doubt)
          doubt.cause,
          !doubt.next.empty() ? doubt.next
          : doubt.error != 0  ? step_for_error(doubt.error, host.name)
-                             : "mmm_control plan lose",
+                             : to_run("mmm_control plan lose"),
          is_unchecked ? std::vector{host.name} : std::vector<std::string>()});
     if (is_unchecked && doubt.error != 0) {
         found.error = {host.name, doubt.error, {host.name}, "some of its checks cannot run"};
@@ -65,7 +65,7 @@ void check_logins(Review& at, const Host& host)
         }
         at.add({host.name,
                 doubt.cause,
-                doubt.next.empty() ? "mmm_control plan lose" : doubt.next,
+                doubt.next.empty() ? to_run("mmm_control plan lose") : doubt.next,
                 because})
             .error = {
             doubt.about,
@@ -89,7 +89,7 @@ void check_risks(Review& at, const Host& host)
 void check_unchecked_tables(Review& at, const Host& host)
 {
     const auto add = [&](const std::string& cause, bool compares_all) {
-        at.add({host.name, cause, cat("mmm_control compare", compares_all ? "" : " " + host.name)})
+        at.add({host.name, cause, to_run("mmm_control compare {}", compares_all ? "" : host.name)})
             .shown = cat("host ", host.name, ": ", cause);
     };
     if (host.ring_write) {
@@ -106,6 +106,18 @@ void check_unchecked_tables(Review& at, const Host& host)
     }
 }
 
+NextStep way_to_equal_data(const Host& host)
+{
+    if (host.promoted) {
+        return to_run("mmm_control compare");
+    }
+    const auto compare = mention("mmm_control compare {}", host.name);
+    const auto rebuild = to_run("mmm_clone {}", host.name);
+    return host.comparison->has_reused_gtids
+               ? advise("{}; if you have reloaded the host yourself: {}", rebuild, compare)
+               : advise("{} lists the rows; fix them and compare again, or {}", compare, rebuild);
+}
+
 void check_comparison(Review& at, const Host& host)
 {
     if (!host.comparison || (host.has_inherited_data() && !host.is_known_to_differ())) {
@@ -113,7 +125,7 @@ void check_comparison(Review& at, const Host& host)
     }
     const auto& last = *host.comparison;
     const auto when = at.local_time(last.at);
-    const auto compare = cat("mmm_control compare ", host.name);
+    const auto compare = mention("mmm_control compare {}", host.name);
     if (last.result == DataResult::equal) {
         at.inform(
             {host.name,
@@ -131,18 +143,13 @@ void check_comparison(Review& at, const Host& host)
                  ", ",
                  when,
                  ", found no difference, but skipped some data"),
-             cat(compare, " lists the skipped data")});
+             advise("{} lists the skipped data", compare)});
         return;
     }
     auto& found =
-        at.add({host.name, describe_difference(last), "mmm_control compare", {"writer_suspect"}});
+        at.add({host.name, describe_difference(last), way_to_equal_data(host), {"writer_suspect"}});
     found.shown = cat("host ", host.name, ": ", found.cause);
-    if (found.is_consequence) {
-        return;
-    }
-    if (last.has_reused_gtids && !host.promoted) {
-        found.next =
-            cat("mmm_clone ", host.name, "; if you have reloaded the host yourself: ", compare);
+    if (found.is_consequence || (last.has_reused_gtids && !host.promoted)) {
         return;
     }
     found.cause += cat(" (compared ", when, ")");
@@ -154,8 +161,6 @@ void check_comparison(Review& at, const Host& host)
         } else if (is_master) {
             found.cause += ", so it is the last choice for the writer";
         }
-        found.next =
-            cat(compare, " lists the rows; fix them and compare again, or mmm_clone ", host.name);
     }
 }
 
@@ -169,7 +174,10 @@ void check_old_data(Review& at, const Host& host)
              cat("keeps its data from before a rebuild, which may have rows that no other host "
                  "has: ",
                  decode_field(kept)),
-             cat("if nothing is missing, on ", host.name, ": mmm_restore --remove-old")});
+             advise(
+                 "if nothing is missing, on {}: {}",
+                 host.name,
+                 to_run("mmm_restore --remove-old").on(host.name))});
     }
 }
 
@@ -195,7 +203,7 @@ void check_backups(Review& at)
         at.add(
             {"backup",
              "mmm_backup has never succeeded on this host",
-             "run mmm_backup, and read its error"});
+             advise("run {} on this host, and read its error", mention("mmm_backup"))});
     }
 }
 
@@ -206,24 +214,28 @@ void check_age_of_backups(Review& at)
         at.add(
             {"backup",
              known.backed_up_at > 0
-                 ? cat("the last good backup is of ", at.local_time(known.backed_up_at))
+                 ? formatted(
+                       "the last successful backup was at {}", at.local_time(known.backed_up_at))
                  : cat("no backup has succeeded since backups were set up, ",
                        at.local_time(known.backups_since)),
-             "run mmm_backup on a replica, and read its error; or raise max_backup_age in "
-             "backup.cnf"});
+             advise(
+                 "run {} on a replica, and read its error; or raise max_backup_age in backup.cnf",
+                 mention("mmm_backup"))});
     }
     // Without a writer nothing is written, and nothing archived.
     if (known.is_archive_late(at.seen.taken_at) && !at.roles.writer().empty()) {
         at.add(
             {"backup",
              known.restorable_until > 0
-                 ? cat("a restore can reach only up to ", at.local_time(known.restorable_until))
+                 ? formatted(
+                       "point-in-time recovery only reaches {}",
+                       at.local_time(known.restorable_until))
                  : cat("the archive of binary logs has never been restorable since it was set up, ",
                        at.local_time(known.archiving_since)),
-             cat("on ",
+             advise(
+                 "on {}, run {}, and check that mmm-archive-logs.timer is enabled",
                  at.roles.writer(),
-                 ", run mmm_backup --archive-logs, and check that mmm-archive-logs.timer is "
-                 "enabled")});
+                 to_run("mmm_backup --archive-logs").on(at.roles.writer()))});
     }
 }
 

@@ -49,15 +49,13 @@ void check_disk_space(Review& at, const Host& host)
         }
         const bool is_full = disk.room == DiskRoom::full;
         at.add({host.name,
-                cat("the disk of ",
+                formatted(
+                    "the disk holding {} ({}) is {}: {} MiB ({}%) free",
                     disk.directory,
-                    " (",
                     contents_of_disk(disk),
-                    is_full ? ") is full: " : ") is nearly full: ",
+                    is_full ? "full" : "nearly full",
                     disk.free >> 20,
-                    " MiB (",
-                    100 * disk.free / std::max<std::uint64_t>(disk.size, 1),
-                    " %) are free"),
+                    100 * disk.free / std::max<std::uint64_t>(disk.size, 1)),
                 way_to_disk_space(host, disk)})
             .weight = is_full ? Weight::warning : Weight::advice;
     }

@@ -61,9 +61,10 @@ void check_drift(Review& at)
             {"settings",
              cat("the application gets different settings from the hosts: ", join(lasting, "; ")),
              is_made_by_hand ? "give all hosts the same values, by SET GLOBAL and in their my.cnf"
-                             : "write the right values into <server default> of cluster.conf, or "
-                               "into <server HOST> "
-                               "for a host that shall differ, then mmm_config apply"});
+                             : advise(
+                                   "write the right values into <server default> of cluster.conf, "
+                                   "or into <server HOST> for a host that should differ, then {}",
+                                   mention("mmm_config apply"))});
     }
     if (!recent.empty()) {
         at.inform({"settings", cat("for a few minutes now, ", join(recent, "; "))});
@@ -88,10 +89,11 @@ void check_descriptions(Review& at)
     }
     if (by_apply.size() > 1) {
         const auto& outdated = by_apply.begin()->second;
+        const auto& newest = by_apply.rbegin()->second.front();
         at.add(
             {"settings",
              cat("cluster.conf is out of date on ", join(outdated, " and ")),
-             cat("on ", by_apply.rbegin()->second.front(), ": mmm_config apply")});
+             advise("on {}: {}", newest, to_run("mmm_config apply").on(newest))});
         return;
     }
     std::vector<std::string> groups;

@@ -7,6 +7,7 @@
 #include "lib/model/host/host_observation.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/tools/model/findings/ordered_work.h"
+#include "lib/tools/model/findings/possible_steps.h"
 #include "lib/tools/model/findings/rule.h"
 #include "lib/tools/model/findings/same_error.h"
 
@@ -17,25 +18,6 @@
 namespace mmm::model {
 
 namespace {
-
-/// Where there are several databases, our commands must be told which one is meant.
-void name_database(std::string& step, const std::string& database)
-{
-    for (const std::string_view command :
-         {"mmm_control",
-          "mmm_clone",
-          "mmm_backup",
-          "mmm_restore",
-          "mmm_site hand-back",
-          "mmm_site reopen",
-          "mmm_site fill"}) {
-        const auto option = cat(command == "mmm_control" ? " @" : " --database ", database);
-        for (auto at = step.find(command); at != std::string::npos;
-             at = step.find(command, at + command.size() + option.size())) {
-            step.insert(at + command.size(), option);
-        }
-    }
-}
 
 void run_rule(Review& at, const Rule& rule)
 {
@@ -121,7 +103,7 @@ Assessment assess(const Observation& seen, LocalTime local_time)
     for (auto& finding : made.findings) {
         made.level = std::max(made.level, finding.level());
         if (databases_in(seen.cluster.configuration).size() > 1) {
-            name_database(finding.next, seen.roles.database);
+            finding.next = finding.next.for_database(seen.roles.database);
         }
     }
     return made;
@@ -153,14 +135,19 @@ std::vector<std::string> warnings_of_show(const ClusterView& cluster, const MmmV
 Finding& Review::add(Remark remark)
 {
     remark.cause = printable(remark.cause);
-    remark.next = printable(remark.next);
+    remark.next = as_far_as_possible(std::move(remark.next), seen);
+    for (auto& part : remark.next.parts) {
+        part.prose = printable(part.prose);
+        std::ranges::transform(
+            part.command, part.command.begin(), [](const auto& word) { return printable(word); });
+    }
     const auto* reason = cause(remark.because, rule->weight);
     Finding added{std::move(remark), rule->code, rule->weight, host};
     added.id = added.root = made.findings.size();
     if (reason != nullptr) {
         added.is_consequence = true;
         added.root = reason->root;
-        added.next.clear();
+        added.next = {};
     }
     return made.findings.emplace_back(std::move(added));
 }
@@ -266,14 +253,17 @@ StatusLevel level_of(Weight weight)
 
 Json finding_json(const Finding& finding)
 {
+    const auto* advised = finding.is_problem() ? finding.next.advised() : nullptr;
     return Json::object(
         {{"subject", finding.subject},
          {"cause", finding.cause},
-         {"next", Json::text_or_null(finding.next)},
+         {"next", Json::text_or_null(finding.next.text())},
          {"is_problem", finding.is_problem()},
          {"code", finding.weight == Weight::note ? Json() : Json(finding.code)},
          {"level", to_text(finding.level())},
-         {"host", Json::text_or_null(finding.host)}});
+         {"host", Json::text_or_null(finding.host)},
+         {"command", advised == nullptr ? Json() : Json(advised->command)},
+         {"command_host", advised == nullptr ? Json() : Json::text_or_null(advised->host)}});
 }
 
 std::vector<Finding> Assessment::problems() const

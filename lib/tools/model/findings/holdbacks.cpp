@@ -53,8 +53,10 @@ find_missing_resource(const Observation& seen, const std::vector<std::string>& n
                 resource,
                 ", which does not run"),
             is_disabled_resource(seen, resource)
-                ? cat("pcs resource enable ", resource)
-                : cat("find the cause with crm_mon -1rf, then pcs resource cleanup ", resource)};
+                ? to_run("pcs resource enable {}", resource)
+                : advise(
+                      "find the cause with crm_mon -1rf, then {}",
+                      to_run("pcs resource cleanup {}", resource))};
     };
     for (const auto& each : seen.cluster.configuration.colocations) {
         if (contains(names, each.resource) && !each.advisory &&
@@ -99,7 +101,7 @@ find_holdback(const Observation& seen, std::string_view primitive, std::string_v
         return Remark{
             "",
             cat("the resource ", primitive, " is disabled"),
-            cat("pcs ", is_device ? "stonith" : "resource", " enable ", primitive)};
+            to_run("pcs {} enable {}", is_device ? "stonith" : "resource", primitive)};
     }
     for (const auto& need : configuration.ticket_needs) {
         const auto ticket = status.tickets.find(need.ticket);
@@ -123,7 +125,7 @@ find_holdback(const Observation& seen, std::string_view primitive, std::string_v
             return Remark{
                 "",
                 cat("the constraint ", ban.constraint, " keeps it off ", host),
-                cat("pcs constraint delete ", ban.constraint)};
+                to_run("pcs constraint delete {}", ban.constraint)};
         }
     }
     return find_missing_resource(seen, names);
@@ -148,7 +150,7 @@ std::vector<std::string> placing_constraints(const Observation& seen, std::strin
     return ids;
 }
 
-std::string step_for_unplaced(const Observation& seen, std::string_view primitive)
+NextStep step_for_unplaced(const Observation& seen, std::string_view primitive)
 {
     if (seen.is_at_work == true) {
         return "wait a moment";

@@ -24,6 +24,6 @@ find_holdback(const Observation& seen, std::string_view primitive, std::string_v
 std::vector<std::string> placing_constraints(const Observation& seen, std::string_view primitive);
 
 /// The next step for a primitive that is not in its place for no known reason.
-std::string step_for_unplaced(const Observation& seen, std::string_view primitive);
+NextStep step_for_unplaced(const Observation& seen, std::string_view primitive);
 
 } // namespace mmm::model

@@ -43,10 +43,13 @@ std::vector<std::string> causes_on_disk(const Review& at, const Host& host)
 
 std::string state_with_reason(const Host& host)
 {
-    return cat(
-        "its state is ",
-        to_text(host.state),
-        host.reason.empty() ? "" : cat(" (", host.reason, ")"));
+    const auto reason = host.reason.empty() ? "" : formatted(" ({})", host.reason);
+    if (host.state == HostState::replication_fail) {
+        return formatted("replication has stopped{}", reason);
+    }
+    return host.state == HostState::replication_delay
+               ? formatted("replication is lagging{}", reason)
+               : formatted("its state is {}{}", to_text(host.state), reason);
 }
 
 /// Empty unless this is the first thing that keeps the host from becoming the writer.
@@ -115,9 +118,9 @@ void check_writers_data(Review& at)
                  " (",
                  replication_trouble(*facts_from(at, replicas.front())),
                  ")"),
-             cat("replace no host's data; mmm_control compare ",
-                 join(replicas, " "),
-                 " lists the rows that differ")});
+             advise(
+                 "do not rebuild any host; {} lists the rows that differ",
+                 to_run("mmm_control compare {}", join(replicas, " ")))});
         found.host = at.roles.writer();
         found.headline = at.writer_but("its data differs from that of all its replicas");
     }
@@ -161,15 +164,15 @@ void check_restart(Review& at, const Host& host)
         mark && mark->phase == RestartMark::Phase::failed) {
         at.add(
             {host.name,
-             "its restart has failed",
-             cat("remove the cause, then mmm_control restart ", host.name)});
+             "its restart failed",
+             advise("fix the cause, then {}", to_run("mmm_control restart {}", host.name))});
     } else if (is_half_way(mark)) {
         at.add(
             {host.name,
-             "its restart has begun and is not finished",
-             cat("if the restart command is no longer running, repeat it, or run mmm_control "
-                 "restart ",
-                 host.name)});
+             "its restart has not finished",
+             advise(
+                 "if the restart command is no longer running, repeat it, or run {}",
+                 to_run("mmm_control restart {}", host.name))});
     }
 }
 
@@ -179,7 +182,7 @@ void check_membership(Review& at, const Host& host)
         if (const auto* node = at.view.status.find_node(host.name);
             !at.view.status.quorate && !node->pending) {
             *found = {
-                host.name, "is out of this host's sight, and may be running", "", {"no_quorum"}};
+                host.name, "not visible from this host, but may be running", "", {"no_quorum"}};
         } else if (node->unclean) {
             found->because = {"not_fenced"};
         }
@@ -191,8 +194,8 @@ void check_maintenance(Review& at, const Host& host)
 {
     if (host.maintenance && !at.view.status.maintenance_mode) {
         at.add({host.name,
-                "is in maintenance, so the cluster changes nothing on this host",
-                cat("pcs node unmaintenance ", host.name)})
+                "node is in maintenance, so the cluster does not manage it",
+                to_run("pcs node unmaintenance {}", host.name)})
             .shown = cat("host ", host.name, " is in maintenance");
         at.made.findings.back().is_ordered = true;
     }
@@ -235,7 +238,7 @@ void check_quarantine(Review& at, const Host& host)
     if (host.why() == HostReason::quarantine && !is_in_transfer(at, host)) {
         at.add(
             {host.name,
-             cat("is quarantined: ", host.reason),
+             cat("quarantined: ", host.reason),
              way_out_of_quarantine(host),
              {"writer_suspect"}});
     }
@@ -253,9 +256,16 @@ std::optional<std::string> shared_identity(const Review& at, const Host& host)
     return std::nullopt;
 }
 
+std::string way_during_retry(const Host& host)
+{
+    return formatted(
+        "wait for the agent's retry; if the error returns, check SHOW PROCESSLIST on {}",
+        host.name);
+}
+
 /// New data is advised only where the error, or another replica, shows that this host's data is of
 /// no use. Skipping a transaction is never advised.
-std::string way_to_replicate(const Review& at, const Host& host)
+NextStep way_to_replicate(const Review& at, const Host& host)
 {
     const auto version =
         at.view.status.attribute(host.name, attribute_name("version", at.roles.database));
@@ -272,17 +282,16 @@ std::string way_to_replicate(const Review& at, const Host& host)
     }
     const auto found = own != nullptr ? diagnose(*own) : Diagnosis();
     if (found.repair == Repair::apply_again || found.repair == Repair::fetch_again) {
-        return cat(
-            "wait: the agent starts replication again; if the error returns, SHOW PROCESSLIST on ",
-            host.name);
+        return way_during_retry(host);
     }
     if (own != nullptr && has_logged_next_gtid(*own) && host.crash) {
-        return cat("mmm_clone ", host.name);
+        return to_run("mmm_clone {}", host.name);
     }
     if (own == nullptr || !found.defect) {
         return found.repair == Repair::call_person || host.why() == HostReason::failed_applier
-                   ? cat(look,
-                         " and the server's log have the whole error; mend its cause, then START ",
+                   ? formatted(
+                         "{} and the error log have the full error; fix its cause, then START {}",
+                         look,
                          word)
                    : cat("on ",
                          host.name,
@@ -292,7 +301,7 @@ std::string way_to_replicate(const Review& at, const Host& host)
                          word);
     }
     if (!has_stopped_at_difference(*own)) {
-        return cat("mmm_clone ", host.name); // a purged log, an XA transaction, or damage
+        return to_run("mmm_clone {}", host.name); // a purged log, an XA transaction, or damage
     }
     if (has_stopped_at_definition(*own)) {
         return cat(
@@ -306,16 +315,17 @@ std::string way_to_replicate(const Review& at, const Host& host)
             "has stopped\")");
     }
     const auto is_past = [&](const HostFacts& other) { return has_got_past(other, *own, *writer); };
-    return cat(
-        "mmm_control compare ",
-        host.name,
-        std::ranges::any_of(at.seen.servers, is_past)
-            ? cat(" lists the rows. Another replica has applied that transaction, so fix this "
-                  "host's rows and START ",
-                  word,
-                  ", or mmm_clone ",
-                  host.name)
-            : ", since no other replica shows whether this host or the writer is wrong");
+    if (std::ranges::none_of(at.seen.servers, is_past)) {
+        return advise(
+            "{}, since no other replica shows whether this host or the writer is wrong",
+            to_run("mmm_control compare {}", host.name));
+    }
+    return advise(
+        "{} lists the rows. Another replica has applied that transaction, so fix this host's rows "
+        "and START {}, or {}",
+        mention("mmm_control compare {}", host.name),
+        word,
+        to_run("mmm_clone {}", host.name));
 }
 
 void check_refused_rebuild(Review& at, const Host& host)
@@ -338,7 +348,7 @@ void check_refused_rebuild(Review& at, const Host& host)
              report.cause,
              ". The cluster does not rebuild it: ",
              report.obstacle),
-         report.next,
+         NextStep::reported(report.next),
          {"writer_suspect"}});
 }
 
@@ -388,6 +398,16 @@ void check_replication(Review& at, const Host& host)
     }
 }
 
+void check_applier(Review& at, const Host& host)
+{
+    check_replication(at, host);
+    // A restarted applier shows no error until it fails again.
+    const auto retry = std::ranges::find(host.doubts, Trouble::retry, &Doubt::trouble);
+    if (retry != host.doubts.end() && host.running && !host.promoted && is_unexplained(at, host)) {
+        at.add({host.name, retry->cause, way_during_retry(host)});
+    }
+}
+
 void check_lag(Review& at, const Host& host)
 {
     const auto* own = facts_from(at, host.name);
@@ -405,7 +425,9 @@ void check_lag(Review& at, const Host& host)
              cat(state_with_reason(host), delay > 0 ? cat(", with MASTER_DELAY=", delay) : ""),
              delay > 0 && host.mode == HostMode::master
                  ? "set that delay to 0, since a failover must first apply all that it holds back"
-                 : cat("wait until it has caught up: mmm_control checks ", host.name)});
+                 : advise(
+                       "wait for it to catch up, and watch it with {}",
+                       mention("mmm_control checks {}", host.name))});
         const auto lock = std::ranges::find(host.doubts, Trouble::applier_blocked, &Doubt::trouble);
         if (lock != host.doubts.end()) {
             found.cause += cat(", since ", lock->cause);
@@ -425,12 +447,12 @@ void check_online(Review& at, const Host& host)
         host.promoted && std::ranges::contains(host.doubts, Trouble::unreachable, &Doubt::trouble);
     if (host.state != HostState::online && host.reachable && !is_shut_out &&
         is_unexplained(at, host)) {
-        Remark remark{host.name, state_with_reason(host), cat("mmm_control checks ", host.name)};
+        Remark remark{
+            host.name, state_with_reason(host), to_run("mmm_control checks {}", host.name)};
         if (is_in_doubt) {
-            remark.next =
-                cat("the cluster compares by itself while there is a writer; to do it "
-                    "now: mmm_control compare ",
-                    host.name);
+            remark.next = advise(
+                "wait for the automatic comparison, or start it now: {}",
+                to_run("mmm_control compare {}", host.name));
         }
         if (host.running && host.state == HostState::hard_offline) { // behind the same firewall
             remark.because = {"writer_unreachable"};
@@ -446,7 +468,7 @@ void check_answer(Review& at, const Host& host)
             {host.name,
              cat("the server could not be queried: ", server->error),
              server->denied ? step_for_error(server->error_number, host.name)
-                            : cat("mmm_control checks ", host.name),
+                            : to_run("mmm_control checks {}", host.name),
              host.kept_out || host.state != HostState::online || !causes_on_disk(at, host).empty()
                  ? std::vector{host.name}
                  : std::vector<std::string>{"writer_unreachable"}});
@@ -465,9 +487,9 @@ void check_eligible(Review& at, const Host& host)
     if (const auto writer = at.roles.writer(); !writer.empty()) {
         found->cause +=
             cat(", but ", writer, " is the writer and keeps the role while it is healthy");
-        if (std::ranges::any_of(at.roles.roles, &ClusterRole::follows_promoted) &&
-            is_unexplained(at, host)) {
-            found->next = cat("mmm_control switchover ", host.name, " makes it the writer");
+        if (is_unexplained(at, host)) {
+            found->next = alternative(
+                "to make it the writer: ", mention("mmm_control switchover {}", host.name));
         }
     }
     at.add(*found);
@@ -480,7 +502,7 @@ void check_options(Review& at, const Host& host)
             {host.name,
              describe(waiting),
              waiting.is_unreadable ? "fix the option files, or the server will not start again"
-                                   : cat("mmm_control restart ", host.name)});
+                                   : to_run("mmm_control restart {}", host.name)});
     }
 }
 
@@ -521,7 +543,7 @@ std::vector<Rule> host_rules()
          warning,
          check_quarantine,
          "The host has transactions that the primary lacks"},
-        {"replication_stopped", warning, check_replication, "A replication thread does not run"},
+        {"replication_stopped", warning, check_applier, "A replication thread does not run"},
         {"replication_lag",
          warning,
          check_lag,

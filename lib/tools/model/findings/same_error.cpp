@@ -72,7 +72,7 @@ void join_by_error(std::vector<Finding>& findings)
             }
             each->is_consequence = true;
             each->cause = each->error->effect;
-            each->next.clear();
+            each->next = {};
             if (!effects.insert(each->cause).second) {
                 repeated.insert(each->id);
             }

@@ -84,7 +84,7 @@ bool fails_for_all(const Review& at, const Host& writer)
 }
 
 /// Nothing is moved without an order: a DBA may have stopped the writes on purpose.
-std::string way_to_another_writer(const Review& at, const Host& writer)
+NextStep way_to_another_writer(const Review& at, const Host& writer)
 {
     const auto next = next_writer(at.view, at.roles);
     if (next.empty()) {
@@ -92,10 +92,12 @@ std::string way_to_another_writer(const Review& at, const Host& writer)
     }
     // A server that does not let the agent in cannot be made read-only.
     if (writer.kept_out) {
-        return cat(
-            ", or have the server killed for a failover: mmm_control switchover --now ", next);
+        return alternative(
+            ", or have the server killed for a failover: ",
+            mention("mmm_control switchover --now {}", next));
     }
-    return cat(", or if only that host has the cause: mmm_control switchover ", next);
+    return alternative(
+        ", or if only that host has the cause: ", mention("mmm_control switchover {}", next));
 }
 
 /// Returns true if it has added a finding.
@@ -108,9 +110,10 @@ bool add_strays(Review& at, const ClusterRole& role)
             if (doubt != nullptr && !contains(address.hosts, host.name)) {
                 at.add({host.name,
                         doubt->cause,
-                        cat("stop what has added it (keepalived, a script, the network's "
-                            "configuration), then pcs resource refresh ",
-                            role.resource)})
+                        advise(
+                            "stop what has added it (keepalived, a script, the network's "
+                            "configuration), then {}",
+                            to_run("pcs resource refresh {}", role.resource))})
                     .headline = role.follows_promoted
                                     ? at.writer_but(cat(host.name, " has its address too"))
                                     : "";
@@ -133,8 +136,10 @@ void add_refusal_of_clients(Review& at, const Host& writer)
     auto& found = at.add(
         {writer.name,
          cat(effect, ": ", refusal.words),
-         step_for_error(refusal.error, writer.name, "/etc/mmm-ha/client.cnf") +
-             way_to_another_writer(at, writer),
+         advise(
+             "{}{}",
+             step_for_error(refusal.error, writer.name, "/etc/mmm-ha/client.cnf"),
+             way_to_another_writer(at, writer)),
          critical_codes(at)});
     found.error = {writer.name, refusal.error, refusal.hosts, effect};
     if (!found.is_consequence) {
@@ -154,7 +159,9 @@ void add_troubles_of_writers_address(Review& at, const Host& writer)
     if (!other.hosts.empty()) {
         at.add({"writer",
                 other.with_hosts(),
-                cat("remove the address from that machine, then pcs resource restart ", role->name),
+                advise(
+                    "remove the address from that machine, then {}",
+                    to_run("pcs resource restart {}", role->name)),
                 critical_codes(at)})
             .headline = at.writer_but("its address leads to another server");
     } else if (!silence.hosts.empty() && fails_for_all(at, writer)) {
@@ -163,8 +170,9 @@ void add_troubles_of_writers_address(Review& at, const Host& writer)
                     writer.name,
                     " works, but not at the writer's address: ",
                     silence.with_hosts()),
-                cat("check the firewalls, bind_address, and whether another machine has the "
-                    "address",
+                advise(
+                    "check the firewalls, bind_address, and whether another machine has the "
+                    "address{}",
                     way_to_another_writer(at, writer)),
                 critical_codes(at)})
             .headline = at.writer_but("its address does not serve new clients");

@@ -17,11 +17,11 @@ namespace mmm::model {
 
 namespace {
 
-/// The step that mends the first of these causes.
-std::string step_for(const Review& at, const std::vector<std::string>& causes)
+/// The step that fixes the first of these causes.
+NextStep step_for(const Review& at, const std::vector<std::string>& causes)
 {
     const auto* found = at.cause(causes);
-    return found == nullptr || found->next.empty() ? "crm_mon -1rf" : found->next;
+    return found == nullptr || found->next.empty() ? to_run("crm_mon -1rf") : found->next;
 }
 
 std::vector<std::string> causes_of_no_promotion(const Review& at)
@@ -39,7 +39,7 @@ std::vector<std::string> causes_of_no_promotion(const Review& at)
     return names;
 }
 
-std::string way_to_a_replica(const Review& at)
+NextStep way_to_a_replica(const Review& at)
 {
     const auto& findings = at.made.findings;
     const auto full = std::ranges::find_if(findings, [&](const Finding& each) {
@@ -54,8 +54,8 @@ std::string way_to_a_replica(const Review& at)
                                                       "quarantined",
                                                       "replication_stopped"});
     return found == nullptr || found->next.empty()
-               ? "bring a replica back (mmm_control checks)"
-               : cat("bring ", found->host, " back (", found->next, ")");
+               ? advise("bring a replica back ({})", mention("mmm_control checks"))
+               : advise("bring {} back ({})", found->host, found->next);
 }
 
 void check_one_copy(Review& at, const Host& host)
@@ -64,8 +64,9 @@ void check_one_copy(Review& at, const Host& host)
         const auto fact = describe_only_copy(host.name);
         at.add({"writer",
                 cat(fact, " (since ", at.local_time(seen.alone_since), ")"),
-                host.promoted ? cat(way_to_a_replica(at),
-                                    "; this warning ends when the replica has caught up")
+                host.promoted ? advise(
+                                    "{}; this warning ends when the replica has caught up",
+                                    way_to_a_replica(at))
                               : cat("bring ", host.name, " back")})
             .shown = fact;
     }
@@ -80,7 +81,7 @@ std::optional<Remark> unfinished_hand_back(const Review& at)
         "writer",
         "a hand-back has not finished (the return of the writes from this cluster to its source), "
         "so both may be read-only",
-        "mmm_site hand-back"};
+        to_run("mmm_site hand-back")};
 }
 
 void check_standby(Review& at)
@@ -96,7 +97,8 @@ void check_standby(Review& at)
     } else if (std::ranges::none_of(at.roles.hosts, [](const Host& host) {
                    return host.running && host.why() != HostReason::quarantine;
                })) {
-        at.add({"cluster", "no host has usable data to copy to the others", "mmm_site fill"});
+        at.add(
+            {"cluster", "no host has usable data to copy to the others", to_run("mmm_site fill")});
     }
 }
 
@@ -119,9 +121,10 @@ Remark why_no_writer(const Review& at)
                 cat("no host is promoted, since the cluster does not have the ticket ",
                     site_ticket(at.roles.database),
                     " (a restart of all nodes loses it), and does not replicate from another site"),
-                "wait until the other site is reachable; if that site has not been promoted: "
-                "mmm_site "
-                "reopen"});
+                advise(
+                    "wait until the other site is reachable; if that site has not been promoted: "
+                    "{}",
+                    mention("mmm_site reopen"))});
     }
     for (const auto& each : at.view.status.instances) {
         const bool rises = each.role == InstanceRole::promoting;
@@ -164,12 +167,13 @@ void check_has_writer(Review& at)
     } else if (
         const auto* host = at.roles.find_host(at.roles.writer());
         host != nullptr && has_died_unrecorded(at, *host)) {
-        at.add(
-              {"writer",
-               cat("the server of ",
-                   host->name,
-                   " is down or cut off, and the cluster has not yet acted"),
-               at.cause({"not_fenced"}) != nullptr ? step_for(at, {"not_fenced"}) : "crm_mon -1rf"})
+        at.add({"writer",
+                cat("the server of ",
+                    host->name,
+                    " is down or cut off, and the cluster has not yet acted"),
+                at.cause({"not_fenced"}) != nullptr
+                    ? step_for(at, {"not_fenced"})
+                    : "wait a few seconds; if nothing happens, check crm_mon -1rf"})
             .headline = formatted("{} is not responding.", host->name);
     }
 }
@@ -200,14 +204,14 @@ void check_writer_present(Review& at, const Host& host)
 {
     if (host.promoted && !host.reachable && !at.may_miss_writer()) {
         at.add({"writer",
-                cat(host.name, " is the writer, but is lost and its server may still be writable"),
+                formatted("the writer {} is lost, and its server may still be writable", host.name),
                 step_for(at, {"not_fenced"})})
             .headline = formatted("{} has dropped out of the cluster.", host.name);
     }
 }
 
 /// Follows way_to_a_replica().
-std::string way_without_a_replica(const Review& at, const Host& writer)
+NextStep way_without_a_replica(const Review& at, const Host& writer)
 {
     auto ask_log =
         cat("; the log of ",
@@ -230,7 +234,7 @@ std::string way_without_a_replica(const Review& at, const Host& writer)
                             : cat(", or allow commits without a replica: ", join(commands, " && "));
 }
 
-std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause cause)
+NextStep way_to_commit(const Review& at, const Host& host, CommitWait::Cause cause)
 {
     if (cause == CommitWait::Cause::lock) {
         return cat(
@@ -245,24 +249,55 @@ std::string way_to_commit(const Review& at, const Host& host, CommitWait::Cause 
         return cat("check the disks and SHOW PROCESSLIST on ", host.name);
     }
     if (cause == CommitWait::Cause::large_commit) {
-        return "wait for that transaction, and split such work in future; if it does not end: "
-               "mmm_control checks";
+        return advise(
+            "wait for that transaction, and split such work in future; if it does not end: {}",
+            mention("mmm_control checks"));
     }
     const bool has_receiver = std::ranges::any_of(at.seen.servers, [&](const HostFacts& each) {
         return each.name != host.name && each.facts && each.facts->link &&
                each.facts->link->receiver == Receiver::running;
     });
     if (cause == CommitWait::Cause::silent_replica && has_receiver) {
-        return "wait if a large transaction is being sent; otherwise check the replicas' disks and "
-               "the network to them (mmm_control checks)";
+        return advise(
+            "wait if a large transaction is being sent; otherwise check the replicas' disks and "
+            "the network to them ({})",
+            mention("mmm_control checks"));
     }
-    return way_to_a_replica(at) + way_without_a_replica(at, host);
+    return advise("{}{}", way_to_a_replica(at), way_without_a_replica(at, host));
+}
+
+/// The agent takes some seconds to see commits wait. A replica that is about to connect is no
+/// reason for an alarm.
+bool has_nobody_to_acknowledge(const Review& at, const Host& writer)
+{
+    const auto* server = at.seen.server(writer.name);
+    if (!writer.promoted || !at.roles.without_replica.waits() || server == nullptr ||
+        !server->facts || server->facts->read_only) {
+        return false;
+    }
+    const auto may_connect = [](const Host& each) {
+        return !each.promoted && each.running && each.reachable && each.bystander.empty() &&
+               each.state != HostState::admin_offline && each.state != HostState::hard_offline &&
+               each.state != HostState::replication_fail && each.why() != HostReason::quarantine;
+    };
+    const auto& semi_sync = server->facts->semi_sync;
+    return semi_sync.source_active && semi_sync.replicas == 0 &&
+           std::ranges::none_of(at.roles.hosts, may_connect);
 }
 
 void check_commits(Review& at, const Host& host)
 {
     const auto& wait = host.commit_wait;
     if (!wait) {
+        if (has_nobody_to_acknowledge(at, host)) {
+            at.add({"writer",
+                    formatted(
+                        "{} cannot commit, because no semi-sync replica is left to acknowledge",
+                        host.name),
+                    way_to_commit(at, host, CommitWait::Cause::no_replica),
+                    {"no_quorum"}})
+                .headline = at.writer_but("its commits are blocked");
+        }
         return;
     }
     const auto reason = make_reason(HostReason::stuck_commits, describe(*wait)).text;
@@ -289,11 +324,12 @@ void check_writable(Review& at, const Host& host)
 }
 
 /// Why a resource of the writer's role is not on the writer, from its colon on, and what to do.
-std::pair<std::string, std::string>
-why_misplaced(const Review& at, const std::string& resource, const Host& writer)
+Advice why_misplaced(const Review& at, const std::string& resource, const Host& writer)
 {
     if (auto failed = at.why_failed(resource); !failed.empty()) {
-        return {std::move(failed), cat("fix the cause, then pcs resource cleanup ", resource)};
+        return {
+            std::move(failed),
+            advise("fix the cause, then {}", to_run("pcs resource cleanup {}", resource))};
     }
     if (const auto held = find_holdback(at.seen, resource, writer.name)) {
         return {cat(": ", held->cause), held->next};
@@ -350,7 +386,9 @@ void check_writers_report(Review& at, const Host& host)
     if (!host.reason.empty() && host.state == HostState::online && !host.kept_out &&
         at.cause({"commits_wait"}) == nullptr) {
         at.add(
-            {"writer", cat(host.name, ": ", host.reason), cat("mmm_control checks ", host.name)});
+            {"writer",
+             cat(host.name, ": ", host.reason),
+             to_run("mmm_control checks {}", host.name)});
     }
 }
 
@@ -426,7 +464,7 @@ void check_failover_time(Review& at)
                     " commits them",
                     report.cause.empty() ? "" : "; ",
                     report.cause),
-                report.next})
+                NextStep::reported(report.next)})
             .host = forecast->writer;
     } else if (given && delays > limit) {
         at.add(
@@ -453,7 +491,7 @@ void add_objections(Review& at, Outcome outcome, const std::string& headline)
         const auto risks = outcome == Outcome::loses && forecast.at_risk
                                ? cat(": ", join(*forecast.at_risk, "; "))
                                : "";
-        const auto subject = contains(each.because, "vote_missing") ? "" : cat(each.subject, ": ");
+        const auto subject = each.subject == "cluster" ? "" : cat(each.subject, ": ");
         auto because = each.because;
         because.insert(because.end(), {"writer_unreachable", "writer_address"});
         auto& found = at.add({"failover", cat(subject, each.cause, risks), each.next, because});
@@ -469,7 +507,7 @@ void add_objections(Review& at, Outcome outcome, const std::string& headline)
             outcome == Outcome::stops ? "no other host" : "it is not known whether another host";
         at.add({"writer",
                 cat(start, " could take over if ", writer, " were lost"),
-                cat("mmm_control plan lose ", writer),
+                to_run("mmm_control plan lose {}", writer),
                 causes})
             .headline = headline;
     }
@@ -510,8 +548,9 @@ void check_followers(Review& at, const Host& host)
                  followers.mixes_products() ? ": replication between MySQL and MariaDB"
                                             : ": replication to an older version",
                  " may stop at any transaction"),
-             cat("install the same version during mmm_control restart --pause ",
-                 followers.left_behind.front().name)});
+             advise(
+                 "to install the same version, {}",
+                 to_run("mmm_control restart --pause {}", followers.left_behind.front().name))});
     }
 }
 
@@ -530,12 +569,12 @@ void check_preferences(Review& at)
                 each.node.empty() ? "some hosts" : each.node,
                 each.limited ? " for a limited time" : "");
         if (each.id.starts_with("cli-prefer-") && each.limited) {
-            at.inform({"writer", cat(fact, "; it comes from a move, and expires by itself")});
+            at.inform({"writer", cat(fact, "; it comes from a move, and expires automatically")});
         } else if (each.id.starts_with("cli-prefer-")) {
             at.add(
                 {"writer",
                  cat(fact, "; it comes from a move that was not cleaned up"),
-                 cat("pcs resource clear ", each.resource)});
+                 to_run("pcs resource clear {}", each.resource)});
         } else if (!each.any_role) {
             at.inform(
                 {"writer",

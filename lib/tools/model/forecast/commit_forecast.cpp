@@ -39,8 +39,9 @@ std::vector<Remark> risks_of_lost_writer(const LossCase& at, const HostFacts* wr
                      name,
                      ", which do not wait for a semi-sync acknowledgement",
                      count_of_unreplicated(at, *writer->facts)),
-                 waits.available ? "let a replica catch up: mmm_control checks"
-                                 : "load the plugins of semi-synchronous replication"});
+                 waits.available
+                     ? advise("let a replica catch up: {}", to_run("mmm_control checks"))
+                     : "load the plugins of semi-synchronous replication"});
         }
     }
     for (const auto& host : at.now.roles.hosts) {
@@ -62,7 +63,9 @@ std::vector<Remark> risks_of_lost_writer(const LossCase& at, const HostFacts* wr
         const std::vector<HostFacts> nobody;
         for (const auto& gap : gaps_of_set_up({*next, nobody, at.promotion.rules})) {
             risks.push_back(
-                {next->name, cat("committed transactions (", gap.what, ")"), "mmm_control why"});
+                {next->name,
+                 cat("committed transactions (", gap.what, ")"),
+                 to_run("mmm_control why")});
         }
     }
     return risks;
@@ -225,7 +228,7 @@ void foresee_missing_writes(LossCase& at)
                 Outcome::loses,
                 forecast.writer,
                 "would become writable without verifying that it has all committed transactions",
-                "mmm_control why");
+                to_run("mmm_control why"));
         }
         if (forecast.proof == ProofForecast::has_gaps || forecast.proof == ProofForecast::holds) {
             forecast.at_risk = forecast.proof_reasons;

@@ -24,7 +24,8 @@ obstacle_to_drill(const DrillPlan& plan, const LossSituation& now, const std::st
     switch (plan.kind) {
     case DrillKind::move: {
         const auto move = plan_move(now.cluster.status, now.roles, plan.role, plan.successor);
-        const auto* sentence = std::get_if<std::string>(&move);
+        const auto* done = std::get_if<AlreadyDone>(&move);
+        const auto* sentence = done != nullptr ? &done->sentence : std::get_if<std::string>(&move);
         return sentence == nullptr ? std::nullopt
                                    : std::optional(cat("move_role would answer: ", *sentence));
     }

@@ -29,7 +29,7 @@ struct LossCase {
         Outcome outcome,
         std::string_view subject,
         std::string cause,
-        std::string next,
+        NextStep next,
         std::vector<std::string> because = {})
     {
         forecast.outcome = std::max(forecast.outcome, outcome);
@@ -42,7 +42,7 @@ struct LossCase {
         }
     }
 
-    void warn(std::string_view subject, std::string cause, std::string next = {})
+    void warn(std::string_view subject, std::string cause, NextStep next = {})
     {
         forecast.warnings.push_back({std::string(subject), std::move(cause), std::move(next)});
     }

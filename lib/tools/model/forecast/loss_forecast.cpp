@@ -116,7 +116,7 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
                     return each.id == device.id;
                 }).empty();
     };
-    const auto tell = [&](Outcome outcome, std::string cause, std::string next) {
+    const auto tell = [&](Outcome outcome, std::string cause, NextStep next) {
         if (at.is_takeover()) {
             at.object(
                 outcome,
@@ -133,22 +133,22 @@ void foresee_fencing_of(LossCase& at, const std::string& node)
         tell(
             Outcome::stops,
             "no enabled device can fence it, and the cluster would keep waiting for the fencing",
-            "pcs stonith config");
+            to_run("pcs stonith config"));
     } else if (!can_fence_with(at, node, will_run)) {
         tell(
             Outcome::unknown,
             "its fencing device would run on no other host",
-            "pcs stonith status");
+            to_run("pcs stonith status"));
     } else if (fencing.misdirected.contains(node) || contains(fencing.unchecked, node)) {
         tell(
             Outcome::unknown,
             "it is not certain that its fencing device switches off this machine",
-            "pcs stonith config");
+            to_run("pcs stonith config"));
     } else if (contains(fencing.failed, node)) {
         tell(
             Outcome::unknown,
             "the last attempt to fence it failed",
-            cat("fix the fencing device, then pcs stonith history cleanup ", node));
+            way_after_failed_fencing(fencing, node));
     }
 }
 
@@ -176,8 +176,10 @@ void explain_no_writer(LossCase& at)
         at.object(
             Outcome::stops,
             "cluster",
-            cat("is PASSIVE (", roles.cause, ")"),
-            "mmm_control set_active",
+            formatted("the cluster is PASSIVE ({})", roles.cause),
+            at.now.cluster.status.maintenance_mode
+                ? to_run("pcs property set maintenance-mode=false")
+                : to_run("mmm_control set_active"),
             {"passive"});
         return;
     }
@@ -192,7 +194,8 @@ void explain_no_writer(LossCase& at)
             Outcome::stops,
             host.name,
             prospect.possible ? "Pacemaker would not promote it" : std::move(prospect.cause),
-            prospect.possible ? "mmm_control why; pcs constraint" : std::move(prospect.next));
+            prospect.possible ? advise("{}; pcs constraint", mention("mmm_control why"))
+                              : std::move(prospect.next));
     }
     if (!has_master) {
         at.object(
@@ -216,7 +219,7 @@ void foresee_addresses(LossCase& at)
                     Outcome::stops,
                     at.forecast.writer,
                     cat("would be the writer without the resource ", id),
-                    "mmm_control why; pcs constraint");
+                    advise("{}; pcs constraint", mention("mmm_control why")));
             }
         }
     }
@@ -285,7 +288,7 @@ void LossCase::miss(const std::string& host)
         Outcome::unknown,
         host,
         cat("its server has not answered", asked == servers.end() ? "" : cat(": ", asked->error)),
-        cat("mmm_control checks ", host));
+        to_run("mmm_control checks {}", host));
 }
 
 bool LossCase::keeps_up(const HostFacts& replica) const

@@ -6,6 +6,7 @@
 
 #include "lib/model/cluster/mmm_view.h"
 #include "lib/model/host/backlog_watch.h"
+#include "lib/model/server/advice.h"
 #include "lib/model/server/server_activity.h"
 #include "lib/model/writer/backlog.h"
 #include "lib/model/writer/host_facts.h"
@@ -51,7 +52,7 @@ struct LossSituation {
     std::vector<HostFacts> servers;
     /// Why no server was asked, and what to do about that; both empty when they were.
     std::string not_asked;
-    std::string way_to_ask;
+    NextStep way_to_ask;
     LossTimes times;
     bool is_by_monitor = false; ///< the monitoring account has asked, and not the agent's
 };

@@ -61,7 +61,7 @@ bool is_all_seen(LossCase& at)
                 Outcome::unknown,
                 host.name,
                 "its relay log was not read",
-                "mmm_control plan lose, as root");
+                advise("{}, as root", to_run("mmm_control plan lose")));
             is_seen = false;
         }
     }
@@ -100,7 +100,7 @@ bool is_left_to_chance(LossCase& at, const HostFacts& candidate)
             candidate.name,
             " would refuse its promotion if the last commit reached only ",
             stalled->name),
-        cat("mmm_control why ", stalled->name));
+        to_run("mmm_control why {}", stalled->name));
     return true;
 }
 
@@ -119,7 +119,7 @@ bool may_own_files_refuse(LossCase& at)
         self.name,
         "it was the last writer, and its promotion depends on the agent's state files in "
         "/var/lib/mmm-ha, which this forecast does not read",
-        cat("mmm_control why ", self.name));
+        to_run("mmm_control why {}", self.name));
     return true;
 }
 
@@ -214,9 +214,9 @@ void foresee_promotion(LossCase& at)
         doubt.empty() ? Outcome::stops : Outcome::unknown,
         self.name,
         cat("would refuse its promotion", doubt.empty() ? "" : cat("; but ", doubt)),
-        cat("fix the cause of the refusal while all hosts are up; mmm_control plan lose ",
-            join(forecast.lost, " "),
-            " shows it"),
+        advise(
+            "fix the cause of the refusal while all hosts are up; {} shows it",
+            to_run("mmm_control plan lose {}", join(forecast.lost, " "))),
         {"failover_unverifiable", "one_copy", "agent_locked_out"});
 }
 

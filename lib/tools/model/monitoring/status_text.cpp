@@ -54,7 +54,7 @@ public:
         for (const auto& warning : warnings) {
             add_paragraph(cat("  ", warning.subject, ":"), warning.cause, bold, indent);
             if (!warning.next.empty()) {
-                add_paragraph("    Next:", warning.next, {}, indent + 2);
+                add_paragraph("    Next:", warning.next.text(), {}, indent + 2);
             }
         }
         return join(lines_, "\n");

@@ -174,7 +174,7 @@ StatusFact backup_fact(const StatusView& view, LocalTime local_time)
     if (view.seen.backups.backed_up_at) {
         return {label, "none: mmm_backup has never succeeded on this host", StatusLevel::warning};
     }
-    return {label, "unknown: mmm_backup has taken none", StatusLevel::unknown};
+    return {label, "none recorded by mmm_backup", StatusLevel::unknown};
 }
 
 /// With dates and not ages, because another host's clock may have given the times.

@@ -68,7 +68,8 @@ TEST(TheAdviceForASlowApplier, NamesWhatDiffersAndOtherwiseTheTablesWithoutAKey)
     const auto old = advise_slow_applier(
         replica, {{"slave_parallel_threads", "128"}, {"slave_parallel_mode", "optimistic"}}, {});
     EXPECT_EQ(old.cause, "it has slave_parallel_mode=optimistic");
-    EXPECT_THAT(old.next, testing::StartsWith("set slave_parallel_mode=conservative on all hosts"));
+    EXPECT_THAT(
+        old.next.text(), testing::StartsWith("set slave_parallel_mode=conservative on all hosts"));
     const ServerOptions good{
         {"slave_parallel_threads", "64"}, {"slave_parallel_mode", "conservative"}};
     EXPECT_THAT(advise_slow_applier(replica, good, {"app.log"}).cause, HasSubstr("key: app.log"));

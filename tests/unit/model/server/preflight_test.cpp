@@ -553,9 +553,9 @@ TEST(AStandby, MayReplicateFromItsSource)
 
 TEST(TheAdviceOnEngines, NamesTheTableAsAStatementNeedsIt)
 {
-    EXPECT_EQ(engines_fault({"shop.log"}).next, "ALTER TABLE shop.log ENGINE=InnoDB");
+    EXPECT_EQ(engines_fault({"shop.log"}).next.text(), "ALTER TABLE shop.log ENGINE=InnoDB");
     EXPECT_EQ(
-        engines_fault({"my@002dshop.log", "shop.b"}).next,
+        engines_fault({"my@002dshop.log", "shop.b"}).next.text(),
         "ALTER TABLE `my-shop`.log ENGINE=InnoDB, and the same for the others");
 }
 

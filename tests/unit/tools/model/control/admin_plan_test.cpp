@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/admin_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/said_instead.h"
 
 #include <gtest/gtest.h>
 
@@ -23,7 +24,7 @@ AdminDecision offline(const ACluster& cluster, std::string_view host)
 
 std::string sentence(const AdminDecision& decision)
 {
-    const auto* found = std::get_if<std::string>(&decision);
+    const auto* found = said_instead(decision);
     return found == nullptr ? "" : *found;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/move_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/said_instead.h"
 
 #include <gtest/gtest.h>
 
@@ -14,7 +15,7 @@ TEST(AForcedMove, IsForTheWriterAndToAHostThatIsBehindOrBrokenOnly)
     const auto forced = [](const ACluster& cluster, std::string_view role, std::string_view host) {
         const auto roles = view_roles(cluster.view, "");
         const auto decision = plan_move(cluster.view.status, *roles, role, host, true);
-        const auto* sentence = std::get_if<std::string>(&decision);
+        const auto* sentence = said_instead(decision);
         return sentence == nullptr ? moved_reply(std::get<MovePlan>(decision)) : *sentence;
     };
     constexpr auto enforced =

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/forced_promotion.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/said_instead.h"
 
 #include <gtest/gtest.h>
 
@@ -24,7 +25,7 @@ std::string judged(const ACluster& cluster, std::string_view host = "M2")
     const auto roles = view_roles(cluster.view, {});
     EXPECT_TRUE(roles);
     const auto decision = judge_forced_promotion(cluster.view.status, *roles, host);
-    if (const auto* sentence = std::get_if<std::string>(&decision)) {
+    if (const auto* sentence = said_instead(decision)) {
         return *sentence;
     }
     const auto* lifted = std::get_if<RefusedPromotion>(&decision);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/mode_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/said_instead.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -25,7 +26,7 @@ ModeDecision decide(const ACluster& cluster, MonitorMode wanted)
 std::string refusal(const ACluster& cluster, MonitorMode wanted)
 {
     const auto decision = decide(cluster, wanted);
-    const auto* sentence = std::get_if<std::string>(&decision);
+    const auto* sentence = said_instead(decision);
     return sentence == nullptr ? "" : *sentence;
 }
 
@@ -229,8 +230,8 @@ TEST(ASwitch, IsToldInMmmsSentences)
         "to finish the remaining steps.");
     EXPECT_EQ(
         switched_without_move_reply(active, "ERROR: Unknown host name 'M7'!"),
-        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved: Unknown "
-        "host name 'M7'!");
+        "ERROR: Switched into active mode, but a role assigned with set_ip was not moved.\n"
+        "ERROR: Unknown host name 'M7'!");
 }
 
 struct IpCase {
@@ -248,8 +249,9 @@ TEST_P(SetIp, RefusesInMmmsOrderAndWords)
     const auto decision = plan_ip(
         cluster.view.status, *view_roles(cluster.view, ""), GetParam().address, GetParam().host);
 
-    ASSERT_TRUE(std::holds_alternative<std::string>(decision));
-    EXPECT_EQ(std::get<std::string>(decision), GetParam().reply);
+    const auto* sentence = said_instead(decision);
+    ASSERT_NE(sentence, nullptr);
+    EXPECT_EQ(*sentence, GetParam().reply);
 }
 
 INSTANTIATE_TEST_SUITE_P(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/control/move_plan.h"
 #include "tests/unit/model/cluster/a_cluster.h"
+#include "tests/unit/tools/model/control/said_instead.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -24,7 +25,7 @@ MoveDecision decide(const ACluster& cluster, std::string_view role, std::string_
 std::string answer(const ACluster& cluster, std::string_view role, std::string_view host)
 {
     const auto decision = decide(cluster, role, host);
-    if (const auto* sentence = std::get_if<std::string>(&decision)) {
+    if (const auto* sentence = said_instead(decision)) {
         return *sentence;
     }
     const auto& plan = std::get<MovePlan>(decision);
@@ -406,7 +407,7 @@ TEST(TheReplyToAMove, AdmitsThatNobodyKnows)
 std::string told(const ACluster& cluster, std::string_view role, std::string_view host)
 {
     const auto decision = plan_move(cluster.view.status, *view_roles(cluster.view, ""), role, host);
-    const auto* sentence = std::get_if<std::string>(&decision);
+    const auto* sentence = said_instead(decision);
     return sentence == nullptr ? "" : *sentence;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // Findings agree with each other and with the verdict, whatever is wrong at the same time.
+#include "lib/model/following/repair.h"
 #include "lib/model/host/failed_logins.h"
 #include "lib/tools/model/findings/rule.h"
 #include "tests/unit/tools/model/findings/observed.h"
@@ -138,19 +139,19 @@ std::vector<std::string> contradictions(const Assessment& judged)
           "no quorum",
           "PASSIVE",
           "only one copy",
-          "M2: is quarantined",
+          "M2: quarantined",
           "M2: cannot be promoted",
           "M2: must not"}},
         {"M2 would be promoted",
          {"no other host",
           "writes would stop",
-          "M2: is not in the cluster",
-          "M2: was set offline",
+          "M2: node is offline",
+          "M2: set offline",
           "M2: its promotion is refused",
-          "M2: its server does not run"}},
+          "M2: the server is not running"}},
         {"M1 is the writer.", {"\ncritical", "no host is promoted"}},
         {"No host is the writer", {"is the writer and", "would be promoted", "A failover"}},
-        {"M2: may be promoted", {"no host can be promoted", "M2: must not", "M2: is quarantined"}},
+        {"M2: may be promoted", {"no host can be promoted", "M2: must not", "M2: quarantined"}},
         {"cannot know", {"cannot write", "is the writer and", "would be promoted", "failed now"}},
         {"has no quorum (", {"stonith confirm", "boot "}},
         {"every host has a reader", {"has no address"}}};
@@ -314,7 +315,7 @@ TEST(OneError, ThatEveryCheckMeetsIsOneShortFindingWithTheStepOfItsNumber)
         ASSERT_EQ(judged.problems().size(), 1U) << text;
         const auto found = judged.problems().front();
         EXPECT_THAT(found.cause, testing::EndsWith("own words (tried from M1, M2, slave1)"));
-        EXPECT_THAT(found.next, HasSubstr(step));
+        EXPECT_THAT(found.next.text(), HasSubstr(step));
         EXPECT_LT(to_text(found).size(), 6U * 70) << "eight lines, when wrapped";
         EXPECT_EQ(text.find("own words"), text.rfind("own words")) << text;
         EXPECT_EQ(judged.about("").at(1).root, found.id) << "effects follow their cause";
@@ -477,7 +478,7 @@ TEST(AnAccount, ThatAllHostsHaveMadeBlamesNobody)
     ASSERT_EQ(judged.problems().size(), 2U) << all_text(judged);
     for (const auto& each : judged.problems()) {
         EXPECT_EQ(each.code, "replication_stopped");
-        EXPECT_THAT(each.next, testing::StartsWith(cat("SHOW SLAVE STATUS on ", each.host)));
+        EXPECT_THAT(each.next.text(), testing::StartsWith(cat("SHOW SLAVE STATUS on ", each.host)));
     }
 }
 
@@ -574,13 +575,13 @@ TEST(AFullDisk, IsTheOneFindingOfItsHostAndTheStepOfNoWriter)
     const auto early = judge(DiskRoom::low);
     EXPECT_THAT(early.verdict, HasSubstr("would work now"));
     ASSERT_EQ(early.problems().size(), 3U);
-    EXPECT_THAT(early.problems().front().next, HasSubstr("PURGE"));
+    EXPECT_THAT(early.problems().front().next.text(), HasSubstr("PURGE"));
     for (const auto* host : {"M1", "M2", "slave1"}) {
         at.cluster.database_stopped(host);
     }
     for (const auto& each : judge(DiskRoom::full).problems()) {
         EXPECT_THAT(each.code, testing::AnyOf("disk_space", "no_writer"));
-        EXPECT_THAT(each.next, HasSubstr("move the oldest binary logs (/logs/bin.NUMBER)"));
+        EXPECT_THAT(each.next.text(), HasSubstr("move the oldest binary logs (/logs/bin.NUMBER)"));
     }
 }
 
@@ -721,6 +722,128 @@ TEST(ANextStep, NamesTheDatabaseWhereThereAreSeveral)
         HasSubstr("Next: mmm_control @mysql set_online M2"));
 }
 
+Finding finding_of(const ALossSituation& at, std::string_view code)
+{
+    const auto judged = assess(observe(at, "M2"), time_as_number);
+    const auto found = std::ranges::find(judged.findings, code, &Finding::code);
+    EXPECT_NE(found, judged.findings.end()) << all_text(judged);
+    return found == judged.findings.end() ? Finding() : *found;
+}
+
+void quarantine(ALossSituation& at, const std::string& host)
+{
+    reports(
+        {{"state", "AWAITING_RECOVERY"},
+         {"reason", "has 0-2-7"},
+         {"why", Reason{HostReason::quarantine, ""}.code()}})(at, host);
+}
+
+TEST(AnAdvisedCommand, IsDataInTheJson)
+{
+    ALossSituation at;
+    quarantine(at, "slave1");
+    at.cluster.node("M2").online = false;
+    at.cluster.view.configuration.permanent_attributes["M1"]["mmm-old-data-mysql"] = "old";
+    const auto json = [&](std::string_view code) {
+        return finding_json(finding_of(at, code)).compact();
+    };
+    EXPECT_THAT(
+        json("quarantined"), HasSubstr(R"("command":["mmm_clone","slave1"],"command_host":null)"));
+    EXPECT_THAT(
+        json("old_data_kept"),
+        HasSubstr(R"("command":["mmm_restore","--remove-old"],"command_host":"M1")"));
+    EXPECT_THAT(json("host_offline"), HasSubstr(R"("command":null,"command_host":null)"));
+}
+
+TEST(AnAdvisedCommand, NamesItsDatabaseWhereItsProgramExpectsThat)
+{
+    const auto step =
+        advise("{} or {}, see mmm_backup", mention("mmm_site fill"), to_run("mmm_clone M2"))
+            .for_database("shop");
+    EXPECT_EQ(
+        step.text(),
+        "mmm_site fill --database shop or mmm_clone --database shop M2, see mmm_backup");
+    EXPECT_THAT(
+        step.advised()->command, testing::ElementsAre("mmm_clone", "--database", "shop", "M2"));
+}
+
+TEST(AStepThatAHostHasSent, SaysHowToNameOneOfSeveralDatabases)
+{
+    EXPECT_EQ(
+        NextStep::reported("mmm_clone M2").for_database("shop").text(),
+        "mmm_clone M2 (give mmm_control @shop, and the other mmm_ commands --database shop)");
+}
+
+TEST(AnAdvisedCommand, IsPostponedIfItWouldRefuse)
+{
+    ALossSituation without_writer;
+    quarantine(without_writer, "slave1");
+    without_writer.stopped("M1");
+    const auto rebuild = finding_of(without_writer, "quarantined").next;
+    EXPECT_THAT(
+        rebuild.text(),
+        HasSubstr("then rebuild slave1 later (refused for now: there is no writer"));
+    EXPECT_EQ(rebuild.advised(), nullptr);
+
+    ALossSituation at;
+    reports({{"settings", "back_log"}})(at, "M2");
+    EXPECT_EQ(finding_of(at, "restart_pending").next.text(), "mmm_control restart M2");
+    at.stopped("slave1");
+    EXPECT_THAT(
+        finding_of(at, "restart_pending").next.text(),
+        testing::StartsWith("restart M2 later (refused for now: "));
+
+    at.cluster.ordered("slave1", "offline");
+    EXPECT_THAT(
+        finding_of(at, "host_taken_out").next.text(),
+        testing::StartsWith("set slave1 online later (refused for now: "));
+    at.cluster.node("slave1").standby = true;
+    EXPECT_EQ(finding_of(at, "host_taken_out").next.text(), "pcs node unstandby slave1");
+}
+
+TEST(AnAlternative, IsLeftOutIfItWouldRefuse)
+{
+    ALossSituation at;
+    reports({{"refusal", "too old"}, {"master", "-1000000"}})(at, "M2");
+    EXPECT_EQ(
+        finding_of(at, "promotion_refused").next.text(),
+        "fix the cause, and the host is promoted automatically");
+    at.stopped("M1");
+    EXPECT_THAT(
+        finding_of(at, "promotion_refused").next.text(),
+        testing::EndsWith("promote --accept-loss M2"));
+}
+
+TEST(AWriter, WithoutAReplicaToAcknowledgeIsCriticalAtOnce)
+{
+    ALossSituation at;
+    at.server("M1").facts->semi_sync.replicas = 0;
+    const auto level = [&] { return assess(observe(at, ""), time_as_number).level; };
+    at.stopped("M2");
+    EXPECT_EQ(level(), StatusLevel::warning) << "slave1 may be about to connect";
+    quarantine(at, "slave1");
+    EXPECT_EQ(level(), StatusLevel::critical);
+    EXPECT_EQ(
+        finding_of(at, "commits_wait").headline, "M1 is the writer, but its commits are blocked.");
+    at.with(Durability::available);
+    EXPECT_EQ(level(), StatusLevel::warning);
+}
+
+TEST(AnApplier, ThatTheAgentRetriesIsAWarningWhileItRuns)
+{
+    ALossSituation at;
+    auto facts = *at.server("slave1").facts;
+    EXPECT_FALSE(is_applier_on_trial(facts, std::nullopt));
+    EXPECT_TRUE(is_applier_on_trial(facts, 1000));
+    EXPECT_FALSE(is_applier_on_trial(facts, 10000));
+    facts.link->applier_running = false;
+    facts.link->applier_errno = 1205;
+    EXPECT_TRUE(is_applier_on_trial(facts, std::nullopt));
+    EXPECT_THAT(
+        problems_after({{"slave1", {Trouble::retry, "again"}}}),
+        testing::StartsWith("warning replication_stopped slave1: again. Next: wait for the agent"));
+}
+
 TEST(ANextStep, StartsNoReplicaWhileTheWriterIsDown)
 {
     ALossSituation at;
@@ -769,7 +892,9 @@ TEST(SettingsThatDiffer, AreMendedInMyCnfWhereNoHostHasAClusterConf)
     auto seen = observe(at, "M2");
     seen.settings["M1"] = {.series = "mariadb-10.11", .variables = {{"sql_mode", "ANSI"}}};
     seen.settings["M2"] = {.series = "mariadb-10.11", .variables = {{"sql_mode", ""}}};
-    const auto next_step = [&] { return assess(seen, time_as_number).problems().at(0).next; };
+    const auto next_step = [&] {
+        return assess(seen, time_as_number).problems().at(0).next.text();
+    };
     EXPECT_THAT(next_step(), HasSubstr("in their my.cnf"));
     seen.settings["M2"].description = "1";
     EXPECT_THAT(next_step(), HasSubstr("mmm_config apply"));
@@ -786,12 +911,12 @@ TEST(TheBackupsOfAnyHost, AreLateOnlyOnceTheyAreSetUp)
     seen.known_backups["M1"] = {
         .max_backup_age = parse_age_limit("26h"), .max_archive_age = parse_age_limit("5m")};
     ASSERT_EQ(problems().size(), 1U);
-    EXPECT_THAT(problems().front().cause, HasSubstr("the last good backup"));
+    EXPECT_THAT(problems().front().cause, HasSubstr("the last successful backup"));
     seen.known_backups["M2"].backed_up_at = 990000;
     EXPECT_TRUE(problems().empty());
     seen.taken_at += 300;
     ASSERT_EQ(problems().size(), 1U);
-    EXPECT_THAT(problems().front().next, HasSubstr("on M1, run mmm_backup --archive-logs"));
+    EXPECT_THAT(problems().front().next.text(), HasSubstr("on M1, run mmm_backup --archive-logs"));
 }
 
 TEST(BackupsThatNeverWorked, AreLateAfterTheSameTimeAsThoseThatStopped)

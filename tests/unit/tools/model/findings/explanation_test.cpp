@@ -67,7 +67,7 @@ TEST(AnExplanation, OfAHealthyClusterTellsWriterNextAndReaders)
             "writer: M1 is the writer",
             "writer: M2 would be promoted if M1 were lost: score 500, it replicates and is not "
             "behind",
-            "slave1: never becomes the writer: a slave, not named in the parameter masters",
+            "slave1: a slave (not listed in masters), so it is never promoted",
             "readers: every host has a reader address"));
 }
 
@@ -90,8 +90,8 @@ TEST(AnExplanation, OfOneHostSaysWhyItIsNotTheWriter)
         explained(a_fenced_cluster().view, "M2"),
         Contains(
             "M2: may be promoted (score 500: it replicates and is not behind), but M1 is the "
-            "writer and keeps the role while it is healthy. Next: mmm_control switchover M2 "
-            "makes it the writer"));
+            "writer and keeps the role while it is healthy. Next: to make it the writer: "
+            "mmm_control switchover M2"));
 }
 
 TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
@@ -105,8 +105,8 @@ TEST(AnExplanation, NamesTheRefusalAndBothWaysOutWhenThereIsNoWriter)
     EXPECT_THAT(
         lines,
         Contains(
-            "writer: no host is promoted, and no host can be promoted. Next: find the cause "
-            "with crm_mon -1 and in the log of M1"));
+            "writer: no host is promoted, and no host can be promoted. Next: look for the cause in "
+            "crm_mon -1 and in the error log on M1"));
     EXPECT_THAT(
         lines,
         Contains(
@@ -170,7 +170,7 @@ TEST(AnExplanation, HasARemedyForEachThingAnOperatorDid)
     auto standby = a_fenced_cluster();
     standby.node("M2").standby = true;
     EXPECT_THAT(
-        explained(standby.view), Contains("M2: is in standby. Next: pcs node unstandby M2"));
+        explained(standby.view), Contains("M2: node is in standby. Next: pcs node unstandby M2"));
 
     auto banned = a_fenced_cluster();
     banned.view.status.bans.push_back(
@@ -242,7 +242,7 @@ TEST(AnExplanation, NeverAdvisesToDeleteADocumentedRule)
 
     EXPECT_THAT(
         explained(cluster.view),
-        Contains("M1: was set offline by an operator. Next: mmm_control set_online M1"));
+        Contains("M1: set offline by an operator. Next: mmm_control set_online M1"));
     cluster.ordered("M1", "").says("M1", "ONLINE").scored("M1", 500);
     EXPECT_THAT(explained(cluster.view), Not(Contains(HasSubstr("constraint"))));
 }
@@ -255,7 +255,7 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     EXPECT_THAT(
         explained(failed.view),
         Contains(
-            "slave1: its state is REPLICATION_FAIL (error 1062). Next: SHOW SLAVE STATUS on "
+            "slave1: replication has stopped (error 1062). Next: SHOW SLAVE STATUS on "
             "slave1 names the cause"));
 
     auto quarantined = a_fenced_cluster();
@@ -264,7 +264,7 @@ TEST(AnExplanation, OfASlaveNamesWhatAilsItBeforeItsMode)
     quarantined.node("slave1").attributes["mmm-why-mysql"] = "quarantine";
     EXPECT_THAT(
         explained(quarantined.view),
-        Contains(StartsWith("slave1: is quarantined: has 0-3-501, which M1 lacks. Next: ")));
+        Contains(StartsWith("slave1: quarantined: has 0-3-501, which M1 lacks. Next: ")));
 }
 
 /// Failures of yesterday are no reason while nothing can start anyway.
@@ -273,7 +273,7 @@ TEST(AnExplanation, LooksForTheReasonAtTheClusterWhenNothingStarts)
     ACluster cluster;
     without_writer(cluster).database_stopped("M2").failed("mysql", "start", "M2", "no space left");
 
-    EXPECT_THAT(explained(cluster.view), Contains("M2: its server does not run"));
+    EXPECT_THAT(explained(cluster.view), Contains("M2: the server is not running"));
 }
 
 TEST(AFirstGlance, ShowsWhatNobodyMayMiss)
@@ -345,11 +345,12 @@ TEST(AnExplanation, TellsWhatIsWrongWithFencing)
     const auto lines = explained(failing.view);
     EXPECT_THAT(
         lines,
-        Contains(StartsWith("cluster: M1 is lost and not fenced yet (the last attempt failed): ")));
+        Contains(StartsWith(
+            "cluster: M1 is lost and has not been fenced yet (the last attempt failed); ")));
     EXPECT_THAT(
         lines,
-        Contains(StartsWith(
-            "writer: M1 is the writer, but is lost and its server may still be writable")));
+        Contains(
+            StartsWith("writer: the writer M1 is lost, and its server may still be writable")));
 }
 
 TEST(AnExplanation, TellsOfAnAddressThatDidNotFollow)
@@ -378,8 +379,8 @@ TEST(AnExplanation, GivesEveryHostWithoutReaderItsReason)
     EXPECT_THAT(
         lines,
         Contains(
-            "slave1: its state is REPLICATION_DELAY (more than 60 s behind its source). Next: "
-            "wait until it has caught up: mmm_control checks slave1"));
+            "slave1: replication is lagging (more than 60 s behind its source). Next: "
+            "wait for it to catch up, and watch it with mmm_control checks slave1"));
     EXPECT_THAT(
         lines,
         Contains(
@@ -398,7 +399,7 @@ TEST(AnExplanation, SaysWhatAQuarantinedHostHas)
     const auto lines = explained(cluster.view);
 
     EXPECT_THAT(
-        lines, Contains(StartsWith("M2: is quarantined: has 0-2-501, which M1 lacks. Next: ")));
+        lines, Contains(StartsWith("M2: quarantined: has 0-2-501, which M1 lacks. Next: ")));
     EXPECT_THAT(
         lines, Contains(StartsWith("writer: no other host could take over if M1 were lost")));
 }

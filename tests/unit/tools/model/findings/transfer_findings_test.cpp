@@ -57,8 +57,8 @@ TEST(ATransfersFinding, NamesTheWayOutOfWhatOneHasLeft)
     });
     const auto finding = only_finding(cluster);
     EXPECT_THAT(finding.cause, HasSubstr("the disk is full"));
-    EXPECT_THAT(finding.next, HasSubstr("mmm_clone slave1"));
-    EXPECT_THAT(finding.next, HasSubstr("pcs constraint delete cli-ban-mmm-clone-slave1"));
+    EXPECT_THAT(finding.next.text(), HasSubstr("mmm_clone slave1"));
+    EXPECT_THAT(finding.next.text(), HasSubstr("pcs constraint delete cli-ban-mmm-clone-slave1"));
     cluster.node("slave1").attributes.clear();
     EXPECT_THAT(only_finding(cluster).cause, HasSubstr("a data copy that has ended"));
 }

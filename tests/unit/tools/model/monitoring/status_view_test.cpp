@@ -241,7 +241,7 @@ TEST(TheStatus, NamesTheHostsOfOneComparisonTogether)
 TEST(TheStatus, WarnsOfBackupsOnlyWhenAllHaveFailed)
 {
     AStatus status;
-    EXPECT_THAT(status.text(), ContainsRegex("Last backup: +unknown"));
+    EXPECT_THAT(status.text(), ContainsRegex("Last backup: +none recorded by mmm_backup"));
     EXPECT_EQ(status.view().seen.assessment.level, StatusLevel::ok);
 
     status.backups.backed_up_at = 0;
