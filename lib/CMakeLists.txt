@@ -19,7 +19,8 @@ mmm_library(mmm_db
     db/mariadb_position.cpp db/mariadb_server.cpp db/mariadb_source.cpp db/mysql_answers.cpp db/mysql_cut_transaction.cpp
     db/mysql_dialect.cpp db/mysql_relay_log.cpp db/mysql_semi_sync.cpp db/mysql_server.cpp db/mysql_source.cpp db/mysql_wait.cpp
     db/named_connections.cpp db/preflight_queries.cpp db/relay_log_reader.cpp db/relay_log_scan.cpp db/rows.cpp
-    db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp db/commit_counters.cpp db/buffer_pool.cpp)
+    db/scheduled_events.cpp db/server.cpp db/sessions.cpp db/site_statements.cpp db/commit_counters.cpp db/buffer_pool.cpp
+    db/blocked_optimize.cpp)
 target_link_libraries(mmm_db PUBLIC mmm_model PRIVATE ${CMAKE_DL_LIBS})
 target_include_directories(mmm_db SYSTEM PRIVATE ${MYSQL_CLIENT_INCLUDE_DIRS})
 

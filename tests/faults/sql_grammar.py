@@ -197,8 +197,6 @@ class Client:
     def _ddl(self):
         chance = self._chance
         table, other, copy = self._table(), self._table(), f"copy{chance.randrange(2)}"
-        # MySQL can log OPTIMIZE TABLE inside an XA transaction, for which its replicas then wait for ever.
-        optimize = "OPTIMIZE" if self._schema.is_mariadb or "xa" not in self._features else "ANALYZE"
         return chance.choice((
             [f"ALTER TABLE {table} ADD COLUMN extra INT DEFAULT {chance.randrange(9)}"],
             [f"ALTER TABLE {table} DROP COLUMN extra"],
@@ -206,7 +204,7 @@ class Client:
             [f"DROP INDEX more ON {table}"],
             [f"ALTER TABLE {table} FORCE"],
             [f"ANALYZE TABLE {table}"],
-            [f"{optimize} TABLE {table}"],
+            [f"OPTIMIZE TABLE {table}"],
             [f"TRUNCATE TABLE {table}"],
             [f"RENAME TABLE {table} TO swapped, {other} TO {table}, swapped TO {other}"],
             [f"DROP TABLE IF EXISTS {copy}", f"CREATE TABLE {copy} LIKE {table}",

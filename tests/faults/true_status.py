@@ -3,7 +3,7 @@
 """What `status`, `why` and `history` tell an operator: no false promise, and no hidden failover."""
 from faults.beyond_gtids import on_all_hosts
 from faults.host import switch_on
-from faults.scenario import BOTH, scenario
+from faults.scenario import BOTH, MYSQL, scenario
 
 
 def text_of(scene, node, command):
@@ -45,9 +45,35 @@ def no_failover_is_promised_behind_a_prepared_transaction(scene):
     scene.sql(writer, "XA COMMIT 'x'")
     scene.finds("failover_unknown", scene.other, "XA RECOVER", within=25)
     for node in (scene.other, "slave1"):
-        scene.run_on(writer, "mmm_clone", "--from", writer, node, within=300)
+        scene.run_on(writer, "mmm_clone", "--from", writer, node, within=300)  # as applications.md says
         scene.wait(f"state={node}:ONLINE")
     scene.sql(writer, "DROP TABLE app.log")
+
+
+@scenario(servers=(MYSQL,), longest=4)
+def optimize_table_is_logged_inside_a_prepared_transaction(scene):
+    """The replicas would wait forever for the table's lock, so they skip that statement. They skip none that only
+    waits for a report."""
+    writer = scene.writer_
+
+    def skips(node):
+        return scene.lab("logs", node).count("skipping OPTIMIZE TABLE")
+
+    before = skips("slave1")
+    scene.sql(writer, "CREATE TABLE app.tidy (id INT PRIMARY KEY); INSERT INTO app.tidy VALUES (0)")
+    on_all_hosts(scene, "SHOW TABLES FROM app LIKE 'tidy'", "tidy")
+    with scene.session("slave1", "BEGIN; SELECT * FROM app.tidy; DO SLEEP(22)"):
+        scene.wait_for("the report", lambda: "SLEEP(22)" in scene.sql("slave1", "SHOW PROCESSLIST"))
+        scene.sql(writer, "OPTIMIZE TABLE app.tidy; INSERT INTO app.tidy VALUES (1)")
+        scene.wait_for("the blocked applier", lambda: any("applier_blocked" in each for each in scene.doubts("slave1")))
+        on_all_hosts(scene, "SELECT MAX(id) FROM app.tidy", "1")
+    assert skips("slave1") == before
+    scene.sql(writer, "XA START 'x'; INSERT INTO app.tidy VALUES (2); XA END 'x'; XA PREPARE 'x'")
+    scene.sql(writer, "SET lock_wait_timeout = 1; OPTIMIZE TABLE app.tidy")
+    scene.sql(writer, "XA COMMIT 'x'")
+    on_all_hosts(scene, "SELECT MAX(id) FROM app.tidy", "2")
+    assert skips("slave1") == before + 1
+    scene.sql(writer, "DROP TABLE app.tidy")
 
 
 @scenario(longest=4)

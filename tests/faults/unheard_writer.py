@@ -122,7 +122,8 @@ def a_writer_that_is_cut_off_disconnects_its_socket_clients(scene):
     scene.net(scene.writer_, "cut")
     began = time.monotonic()
     said = scene.shell(scene.writer_, "mysql -e 'INSERT INTO app.local VALUES (1)' 2>&1 || true")
-    assert "ERROR 2013" in said and time.monotonic() - began < patient(2), (said, time.monotonic() - began)
+    assert time.monotonic() - began < patient(2)
+    assert "ERROR 2013" in said or "ERROR 2026" in said, said  # the second is the end of a connection with TLS
     await_promotion(scene)
     scene.net(scene.writer_, "heal")
     await_return(scene, scene.writer_)

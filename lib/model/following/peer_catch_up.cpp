@@ -19,10 +19,9 @@ bool is_safe_to_fetch_from(const HostFacts& peer, const ServerFacts& self, const
         return false;
     }
     const auto theirs = peer.facts->executed.of_writers();
-    const auto of_last_term = theirs.ahead_of(last.opened);
     const bool has_only_recorded =
         peer.name == last.writer ||
-        (!of_last_term.empty() && theirs.written_by(last.identity).covers(of_last_term));
+        (!theirs.ahead_of(last.opened).empty() && theirs.is_rest_from(last.identity, last.opened));
     return has_only_recorded && theirs.covers(self.held().of_writers()) &&
            !theirs.ahead_of(self.executed).empty();
 }

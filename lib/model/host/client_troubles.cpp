@@ -120,7 +120,7 @@ Doubt doubt_of_damage(const LoggedDamage& damage, const std::string& log, const 
             " (see ",
             log,
             ", and confirm it with CHECK TABLE)"),
-        cat("check the disk, then mmm_clone ", host)};
+        advise("check the disk, then {}", to_run("mmm_clone {}", host))};
 }
 
 Doubt doubt_of_hold(bool serves_reads)

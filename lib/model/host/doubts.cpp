@@ -51,8 +51,8 @@ Doubt::Doubt(Trouble kind, std::string why, NextStep step, std::string concerned
 {
 }
 
-/// "KIND:ABOUT=TEXT;LENGTH,ERROR", with the length of the cause. Version 0.6.0 passes over a part
-/// that has no "=".
+/// "KIND:ABOUT=TEXT;LENGTH,ERROR,COMMAND", with the length of the cause. The advised command is
+/// optional, and version 0.7.0 ignores it.
 std::string encode_doubts(const std::vector<Doubt>& doubts)
 {
     std::vector<std::string> parts;
@@ -61,6 +61,9 @@ std::string encode_doubts(const std::vector<Doubt>& doubts)
         parts.push_back(cat(
             kind, doubt.about.empty() ? "" : ":", doubt.about, "=", encode_field(doubt.text())));
         parts.push_back(cat(doubt.cause.size(), ",", doubt.error));
+        if (const auto* advised = doubt.next.advised()) {
+            parts.back() += cat(",", encode_field(join(advised->command, " ")));
+        }
     }
     return join(parts, ";");
 }
@@ -83,8 +86,9 @@ std::vector<Doubt> parse_doubts(std::string_view text)
             const auto length = parse_number<std::size_t>(numbers[0]).value_or(doubt.cause.size());
             if (length < doubt.cause.size() &&
                 doubt.cause.substr(length).starts_with(before_next_step)) {
-                doubt.next =
-                    NextStep::reported(doubt.cause.substr(length + before_next_step.size()));
+                doubt.next = NextStep::reported(
+                    doubt.cause.substr(length + before_next_step.size()),
+                    numbers.size() > 2 ? decode_field(numbers[2]) : "");
                 doubt.cause.resize(length);
             }
             doubt.error = parse_number<unsigned>(numbers[1]).value_or(0);

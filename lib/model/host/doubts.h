@@ -43,8 +43,7 @@ enum class Trouble {
     retry ///< the agent has just restarted a failed applier
 };
 
-/// A host with version 0.6.0 has the next step at the end of `cause`. Another host reads the step
-/// as prose.
+/// Another host reads the next step as one text, beside its advised command.
 struct Doubt : Advice {
     Doubt() = default;
     Doubt(

@@ -17,10 +17,14 @@ NextStep NextStep::of_command(std::string_view line, bool is_advised)
     return step;
 }
 
-NextStep NextStep::reported(std::string text)
+NextStep NextStep::reported(std::string text, std::string_view command)
 {
     NextStep step;
-    step.parts.push_back({.prose = std::move(text), .is_reported = true});
+    step.parts.push_back(
+        {.prose = std::move(text),
+         .command = split(command),
+         .is_advised = !command.empty(),
+         .is_reported = true});
     return step;
 }
 
@@ -74,7 +78,7 @@ std::string NextStep::text() const
 {
     std::string text;
     for (const auto& part : parts) {
-        text += part.prose + join(part.command, " ");
+        text += part.prose + (part.is_reported ? "" : join(part.command, " "));
     }
     return text;
 }

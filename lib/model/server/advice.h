@@ -22,7 +22,7 @@ struct NextStep {
         std::vector<std::string> command = {}; ///< the program, then its arguments; may be empty
         bool is_advised = false;               ///< false for a command that is only mentioned
         std::string host = {};                 ///< where the command must run; empty for any host
-        bool is_reported = false; ///< a host has sent the prose, with any commands in it
+        bool is_reported = false; ///< a host has sent the prose, which includes the command
     };
 
     std::vector<Part> parts;
@@ -37,8 +37,8 @@ struct NextStep {
 
     /// Splits `line` at its spaces.
     static NextStep of_command(std::string_view line, bool is_advised);
-    /// A step that a host has sent as text.
-    static NextStep reported(std::string text);
+    /// A step that a host has sent as text, and the command that the text advises, if any.
+    static NextStep reported(std::string text, std::string_view command = {});
     /// Replaces each "{}" of `text` with the next of `steps`.
     static NextStep fill(std::string_view text, std::initializer_list<NextStep> steps);
 

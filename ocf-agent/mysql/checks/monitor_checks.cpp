@@ -10,6 +10,7 @@
 #include "lib/model/server/preflight.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/checks/check_runner.h"
+#include "ocf-agent/mysql/checks/optimize_job.h"
 #include "ocf-agent/mysql/host/package_care.h"
 #include "ocf-agent/mysql/host/report.h"
 #include "ocf-agent/mysql/jobs/job_runner.h"
@@ -118,6 +119,7 @@ void run_monitor_checks(
                               return find_overdue_checks(resource);
                           }});
         run_if_due(call, {{"jobs", {}, any, 5s, 1s}, [&](const ocf::Call&) {
+                              free_blocked_optimize(settings, *self.facts);
                               return check_jobs(resource);
                           }});
         const auto retry = check_retry(resource, *self.facts);

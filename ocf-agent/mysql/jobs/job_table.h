@@ -30,6 +30,7 @@ inline constexpr Job relay_log{"reading", "mmm-relay-log", "reading the relay lo
 inline constexpr Job next_writer{"turn", "mmm-follower", "preparing for the next writer", month, {}, true};
 inline constexpr Job new_writer{"follow", "mmm-follower", "switching to the new writer", month};
 inline constexpr Job salvage{"salvage", "mmm-applier", "applying the relay log", month};
+inline constexpr Job optimize{"optimize", "mmm-applier", "skipping a blocked OPTIMIZE TABLE", 1min, growing_pauses};
 inline constexpr Job sessions{"sessions", "mmm-sessions", "ending the clients' sessions", 1min};
 inline constexpr Job other_site{"site", "mmm-site", "checking the other site", month};
 
@@ -53,7 +54,7 @@ inline constexpr Job memory_reset{"memory", "mmm-memory", "emptying the MEMORY t
 
 inline constexpr std::array all{
     &start, &shutdown, &start_pause, &relay_log, &next_writer, &new_writer, &salvage, &sessions,
-    &other_site, &notes, &write_back, &last_report, &log_flush, &defect, &closing, &move_report,
+    &optimize, &other_site, &notes, &write_back, &last_report, &log_flush, &defect, &closing, &move_report,
     &first_commit, &history, &losses, &comparison, &peer_comparison, &peer_catch_up, &memory_reset};
 // clang-format on
 

@@ -30,7 +30,7 @@ namespace mmm::mysql {
 namespace {
 
 /// While transactions are waited for.
-constexpr std::chrono::milliseconds look_interval{2000};
+constexpr std::chrono::milliseconds step_look_interval{2000};
 constexpr std::chrono::milliseconds first_look{300};
 /// The cluster starts a source that was lost only when this action has ended.
 constexpr std::chrono::seconds patience_with_source{10};
@@ -75,9 +75,9 @@ public:
     /// With a new connection for each look: a host that is lost meanwhile answers nothing.
     Result<> operator()(const model::WaitUntilSourceApplied& step) const
     {
-        for (auto interval = first_look;; interval = look_interval) {
+        for (auto interval = first_look;; interval = step_look_interval) {
             const auto source =
-                connect_host(settings_, step.host, call_.deadline.within(2 * look_interval));
+                connect_host(settings_, step.host, call_.deadline.within(2 * step_look_interval));
             const auto until = call_.deadline.within(interval);
             auto applied =
                 source ? (*source)->wait_until_applied(step.transactions, until) : source.error();
@@ -312,7 +312,7 @@ private:
     wait(const model::Transactions& transactions, const std::string& from) const
     {
         auto patience = Deadline::after(patience_with_source);
-        for (auto interval = first_look;; interval = look_interval) {
+        for (auto interval = first_look;; interval = step_look_interval) {
             auto applied = wait_for_workers(
                 settings_.resource, server_, transactions, call_.deadline.within(interval));
             if (!applied || *applied || call_.deadline.passed()) {

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
+#include "lib/db/blocked_optimize.h"
 #include "lib/db/hold_ups.h"
 #include "lib/db/sessions.h"
 
@@ -26,6 +27,19 @@ model::ApplierHoldUp applier_in(
         process_list({{"7", "system user", "Slave_worker", "5", state, statement}}),
         {{"session", "age", "waited"}, std::move(transactions)},
         1);
+}
+
+TEST(ABlockedOptimize, IsFoundByItsStateAndStatementWithTheGtidOfItsThread)
+{
+    const auto found = [](const char* user, const char* state, const char* statement) {
+        return blocked_optimize_in(
+            process_list({{"14", user, "Query", "5", state, statement}}), "aa:3#4,\nbb:7#1:9#14");
+    };
+    const auto* const waits = "Waiting for table metadata lock";
+    EXPECT_EQ(found("system user", waits, "OPTIMIZE TABLE t"), BlockedOptimize("14", "bb:9"));
+    EXPECT_EQ(found("system user", waits, "ALTER TABLE optimize FORCE"), std::nullopt);
+    EXPECT_EQ(found("system user", "altering table", "OPTIMIZE TABLE t"), std::nullopt);
+    EXPECT_EQ(found("root", waits, "OPTIMIZE TABLE t"), std::nullopt);
 }
 
 TEST(AnApplier, MayWaitForATransactionWithoutASession)

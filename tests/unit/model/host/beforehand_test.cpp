@@ -57,6 +57,12 @@ TEST(ADoubt, KeepsItsPartsWhateverItsWordsAre)
             "M2", "mmm_replication", {Errc::access_denied, "expired; a=b%", 1862}, "file"),
         Doubt{Trouble::gap, "one; two"}};
     EXPECT_EQ(parse_doubts(encode_doubts(doubts)), doubts);
+    const auto sent =
+        encode_doubts({{Trouble::gap, "a gap", advise("then {}", to_run("mmm_clone M2"))}});
+    const auto next = parse_doubts(sent).front().next;
+    EXPECT_EQ(next.text(), "then mmm_clone M2");
+    ASSERT_NE(next.advised(), nullptr);
+    EXPECT_EQ(next.advised()->command, (std::vector<std::string>{"mmm_clone", "M2"}));
     EXPECT_NE(find_failed_login(doubts, "M2"), nullptr);
     EXPECT_EQ(find_failed_login(doubts, "M1"), nullptr);
 }

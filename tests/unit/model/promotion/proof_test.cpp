@@ -15,6 +15,10 @@ namespace {
 
 constexpr const char* give_up = "; bring that host back, or promote anyway and accept the loss: "
                                 "mmm_control promote --accept-loss m2\n";
+constexpr const char* both_are_silent =
+    "refuse: m1 does not answer and may hold acknowledged transactions that no other host has; "
+    "bring that host back. Also, s1 does not answer and may hold acknowledged transactions that no "
+    "other host has";
 constexpr const char* opens = "enable semi-synchronous replication\n"
                               "make the server writable\n"
                               "take over the scheduled events\n";
@@ -280,10 +284,7 @@ INSTANTIATE_TEST_SUITE_P(
             m2(),
             {silent("m1"), silent("s1")},
             of_the_last_writer(),
-            std::string(
-                "refuse: m1 does not answer and may hold acknowledged transactions that no "
-                "other host has") +
-                give_up},
+            std::string(both_are_silent) + give_up},
         Scenario{
             "TheLastWriterItselfNeedsNobodyWhoLeftWithLess",
             m2(),
@@ -505,10 +506,7 @@ INSTANTIATE_TEST_SUITE_P(
             with(
                 of_the_last_writer(),
                 [](PromotionRules& rules) { rules.closed = *Transactions::parse("0-1-100"); }),
-            std::string(
-                "refuse: m1 does not answer and may hold acknowledged transactions that no "
-                "other host has") +
-                give_up},
+            std::string(both_are_silent) + give_up},
         Scenario{
             "AFormerWriterWithWritesOfItsOwnIsLeftOut",
             m2(),
