@@ -29,7 +29,7 @@ def kill_writer_before_its_commit(scene, statement, comes_back=True):
     """The replicas get the statement, but their acknowledgements do not reach the writer. Nor do their answers to its
     agent, which would acknowledge in their place."""
     others = ", ".join(ADDRESSES[node] for node in scene.nodes if node != scene.writer_)
-    scene.run.stop()
+    scene.stop_clients()
     before = highest_gtid_number(scene, scene.writer_)
     scene.wait_for("an idle replica", lambda: highest_gtid_number(scene, scene.other) == before)
     scene.run_on(scene.writer_, "nft", "add table inet t; add chain inet t i { type filter hook input priority 0; }; "

@@ -72,13 +72,25 @@ def create_once(scene):
         scene.sql(writer, "; ".join(statements(scene.is_mariadb, account)))
 
 
+def start_writes(scene):
+    busy = [f"{SCHEMA}.{name}" for name in tables_of(scene.is_mariadb) if name.startswith("busy")]
+    scene.site_writes.enter_context(scene.beside("/usr/bin/python3", "-B", str(CLIENT), *busy))
+
+
+def stop_writes(scene):
+    """The event writes nothing either once its table is empty."""
+    scene.site_writes.close()
+    scene.sql(scene.writer(), f"DELETE FROM {SCHEMA}.audit")
+
+
 @contextlib.contextmanager
 def in_use(scene):
     """The site works during the block, which must end with a recovered cluster. Then all hosts have the same rows."""
     writer, changes = scene.writer(), f"SELECT SUM(n) FROM {SCHEMA}.busy_keyless"
     before = scene.sql(writer, changes)
-    busy = [f"{SCHEMA}.{name}" for name in tables_of(scene.is_mariadb) if name.startswith("busy")]
-    with scene.beside("/usr/bin/python3", "-B", str(CLIENT), *busy):
+    with scene.site_writes:
+        start_writes(scene)
+        scene.has_site = True
         scene.wait_for("the site's first writes", lambda: scene.sql(writer, changes) != before)
         yield
     try:

@@ -286,7 +286,7 @@ def a_dump_sets_gtid_purged(scene):
 def the_writers_log_is_reset(scene):
     """Somebody types RESET MASTER on the writer: the cluster tells that its log continues no replica, and both are cloned."""
     scene.writes_for(10)
-    scene.run.stop()
+    scene.stop_clients()
     reset = "STOP REPLICA; RESET MASTER" + ("; STOP REPLICA; SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else "")
     scene.replica_sql(scene.writer_, reset)
     scene.why_says(f"{scene.other} has transactions of the writer that are no longer in the writer's binary log", within=20)
@@ -305,7 +305,7 @@ def all_logs_are_reset_by_hand(scene):
     replicas = (scene.other, "slave1")
     reset = "STOP REPLICA; RESET MASTER; STOP REPLICA; " + ("SET GLOBAL gtid_slave_pos=''" if scene.is_mariadb else "RESET REPLICA")
     scene.writes_for(10)
-    scene.run.stop()
+    scene.stop_clients()
     scene.sql(scene.writer_, "CREATE TABLE app.before_reset (id INT PRIMARY KEY)")
     for node in replicas:
         scene.wait_for(f"the table on {node}", lambda node=node: scene.sql(node, "SHOW TABLES FROM app LIKE 'before_reset'"))

@@ -44,6 +44,8 @@ class Scene(LabCluster):
         self.were_set_online = []
         self.ordered_stops = []
         self.clients = []  # each that was started; the last one is `run`
+        self.has_site = False
+        self.site_writes = contextlib.ExitStack()
         self.broken = []
         self.declared = {}  # fields of the Scenario that depend on the seed or the server
         self.repairs_at_once = False
@@ -62,7 +64,16 @@ class Scene(LabCluster):
         self._client = {"cancel_ms": cancel_ms, **(FULL_LOAD if at_full_load else {"rate": rate})}
         self.start_client()
 
+    def stop_clients(self):
+        """Nobody writes until start_client()."""
+        self.run.stop()
+        if self.has_site:
+            ordinary_site.stop_writes(self)
+
     def start_client(self):
+        if self.has_site and self.clients:
+            self.site_writes.close()
+            ordinary_site.start_writes(self)
         self.run = Writes(self.folder, name=self.lab_name, **self._client)
         self.clients.append(self.run)
         self.wait_for("a first acknowledged write", self.run.acknowledged)

@@ -44,7 +44,7 @@ def has_bound(scene, node):
 
 @contextlib.contextmanager
 def client_paused(scene):
-    scene.run.stop()
+    scene.stop_clients()
     before = evidence.verify(scene, scene.run.log, scene.nodes)
     assert not before.lost and not before.wrong, f"before the fault: {before}"
     yield

@@ -53,7 +53,7 @@ def count_holds(scene):
 def slow_statements_are_cancelled_on_a_writer_that_is_cut_off(scene):
     """Statements take 0.9 s and are cancelled after 1 s, so each commit waits for only 0.1 s. None is lost."""
     await_leases(scene)
-    scene.run.stop()  # a commit that queues behind another waiting one cannot be cancelled
+    scene.stop_clients()  # a commit that queues behind another waiting one cannot be cancelled
     scene.sql(scene.writer_, "CREATE OR REPLACE TABLE app.orders (id INT PRIMARY KEY, slept INT)")
     confirmed = pathlib.Path(scene.folder, "confirmed")
     argv = [PROGRAM, "client", "--", "/usr/bin/python3", "-c", SLOW_CLIENTS, WRITER_IP, password(scene, "app")]
@@ -92,7 +92,7 @@ def commits_that_only_an_external_replica_has_are_recovered(scene):
     """The guard is frozen, which widens its window. When the old writer returns, the history reports the loss, and
     `mmm_control quarantine --sql` gives the rows back."""
     await_leases(scene)
-    scene.run.stop()
+    scene.stop_clients()
     writes = Writes(scene.folder, rate=50, name=scene.lab_name)
     with outsider(scene) as stranger:
         scene.shell(scene.writer_, "pkill -STOP -x mmm-commits")

@@ -361,9 +361,15 @@ void check_replication(Review& at, const Host& host)
     if (!has_error && host.why() != HostReason::failed_applier) {
         because.emplace_back("writer_unreachable");
     }
-    // A host that has been restarted stays in AWAITING_RECOVERY until it replicates.
+    // A host that has been restarted stays in AWAITING_RECOVERY until it replicates, and its data
+    // is not compared before that.
+    const bool is_refused_by_source = own != nullptr && own->link &&
+                                      own->link->receiver == Receiver::stopped &&
+                                      own->link->receiver_errno != 0 && !at.roles.writer().empty();
+    const bool is_in_doubt = host.why() == HostReason::data_in_doubt;
     const bool has_failed = host.state == HostState::replication_fail ||
-                            (has_error && host.why() == HostReason::recovery);
+                            ((has_error || is_refused_by_source) &&
+                             (is_in_doubt || host.why() == HostReason::recovery));
     const auto stopped = cat(
         "replication is not running", has_error ? cat(" (", replication_trouble(*own), ")") : "");
     if (const auto too_old = obstacle_of(at, host, Obstacle::version)) {
@@ -375,7 +381,13 @@ void check_replication(Review& at, const Host& host)
              "",
              {"writer_suspect"}});
     } else if (has_failed && !is_in_transfer(at, host)) {
-        at.add({host.name, state_with_reason(host), way_to_replicate(at, host), because});
+        at.add(
+            {host.name,
+             is_in_doubt && own != nullptr
+                 ? formatted("replication has stopped ({})", replication_trouble(*own))
+                 : state_with_reason(host),
+             way_to_replicate(at, host),
+             because});
     } else if (host.state != HostState::online || host.promoted) {
         return;
     } else if (!source.empty() && host.source_lag) {
