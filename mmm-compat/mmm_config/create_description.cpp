@@ -61,7 +61,7 @@ std::vector<std::string> faults_of(std::string_view text, const std::string& pat
 std::string
 next_step(const model::MmmConfig& config, const std::string& path, const std::string& own_name)
 {
-    std::string text = "next: mmm_config apply. Without ssh as root to the other hosts, first copy "
+    std::string text = "next: mmm_config apply. Without ssh to the other hosts, first copy "
                        "this file to each, and run \"mmm_config host\" on each\n";
     for (const auto& host : config.hosts) {
         if (host.name() != own_name) {

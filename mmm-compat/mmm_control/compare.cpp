@@ -11,6 +11,7 @@
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/configured_settings.h"
 #include "lib/node/doubted_tables.h"
+#include "lib/node/term_store.h"
 #include "lib/tools/compare/schema_comparison.h"
 #include "lib/tools/compare/xa_comparison.h"
 #include "mmm-compat/mmm_control/login_file.h"
@@ -185,6 +186,12 @@ Result<> fill_report(
     RETURN_IF_ERROR(reference);
 
     reference->is_at_rest = report.is_among_peers;
+    if (report.is_among_peers) {
+        constexpr std::chrono::seconds record_budget{10};
+        const auto last = mysql::TermStore(settings).read_last(Deadline::after(record_budget));
+        RETURN_IF_ERROR(last);
+        reference->last_term = *last;
+    }
     reference->lacks_memory_rows = lacks_memory_rows(look.roles.find_host(report.reference));
     if (command.is_automatic && !report.is_among_peers) {
         monitor.refills = true;

@@ -139,8 +139,14 @@ void note_cause(const ocf::Call& call, const Settings& settings)
              node,
              "found that somebody had set its server read-only",
              true});
-    } else if (!find_server(settings)) {
+    } else if (const auto pid = find_server(settings); !pid) {
         note_event(resource, {0, node, "detected that its server was down"});
+    } else if (is_noted_as_hung(resource, *pid)) {
+        // Clients have waited at least as long as the check that has found the hang.
+        const std::chrono::milliseconds waited = settings.check_timeout;
+        note_event(
+            resource,
+            {wall_clock_ms() - waited.count(), node, "its server stopped responding", true});
     } else if (!reason.empty()) {
         note_event(resource, {0, node, cat("gave up the writer role: ", reason)});
     }

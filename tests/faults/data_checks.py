@@ -151,6 +151,7 @@ def idle_tables_do_not_delay_a_crashed_host(scene, count=2000):
 def power_cut_after_writes(scene, losing=()):
     """The hosts in `losing` come back without the last rows of a MyISAM table."""
     fill(scene, "countries", "(id INT PRIMARY KEY, n INT) ENGINE=MyISAM", 6)
+    fill(scene, "sessions", "(id INT PRIMARY KEY, n INT) ENGINE=MEMORY", 2)  # MySQL logs its TRUNCATE on each host
     scene.sql(scene.writer_, "FLUSH TABLES app.countries")
     for node in losing:
         scene.sql(node, WITHOUT_LOG.replace("= 1 */", f"= {int(node != scene.writer_)} */").format(
@@ -168,7 +169,7 @@ def hosts_compare_their_tables_after_a_power_cut(scene):
     """All hosts are in doubt, and there is no writer to compare with."""
     power_cut_after_writes(scene)
     scene.writes_go_on(150)
-    drop_and_wait(scene, "countries")
+    drop_and_wait(scene, "countries", "sessions")
 
 
 @scenario(has_site=False, moves=1, longest=90, spoils=True, quarantines=True)
@@ -179,7 +180,7 @@ def the_last_writer_has_lost_rows_in_a_power_cut(scene):
     assert scene.sql(scene.writer(), "SELECT COUNT(*) FROM app.countries") == "64"
     scene.finds("data_differs", scene.writer_)
     scene.rebuild_kept_apart()
-    drop_and_wait(scene, "countries")
+    drop_and_wait(scene, "countries", "sessions")
 
 
 @scenario(has_site=False, servers=BOTH, moves=2, longest=12)

@@ -413,12 +413,19 @@ class Scene(LabCluster):
             self.note(f"{node} kept apart: {self.attribute(node, 'mmm-reason-mysql')}")
 
     def follow_advice(self, node, word="mmm_clone"):
-        """Runs the command with this word that `status` advises for the host. It must not refuse (I15)."""
+        """Runs the command that `status` advises for the host, and the one with this word if the advice names that as
+        a later step. Neither may refuse (I15)."""
         def advice():
-            findings = [each for each in self.status()["warnings"] if {word, node} <= set(each["command"] or ())]
-            return findings[0] if findings else None
+            return next((each for each in self.status()["warnings"]
+                         if each["command"] and f"{word} {node}" in each["next"]), None)
+
+        def run(host, *command):
+            self.run_on(host or self.member(), "env", "MMM_STRICT=1", *command, within=300)
+
         finding = self.wait_for(f"I15 the advice to run {word} for {node}", advice)
-        self.run_on(finding["command_host"] or self.member(), "env", "MMM_STRICT=1", *finding["command"], within=300)
+        run(finding["command_host"], *finding["command"])
+        if word not in finding["command"]:
+            run(None, *([word] if word.startswith("mmm_") else ["mmm_control", word]), node)
 
     def rebuild_kept_apart(self):
         """A clone destroys the evidence, so the host is compared first."""

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""site_client.py TABLE...: changes a row of each table five times a second, through the writer's address, until it is
-ended."""
+"""site_client.py TABLE...: changes a row of each table once a second, through the writer's address, until it is
+ended. The first table must have transactions: if its commit waits, no write follows that cannot be rolled back."""
 import itertools
 import sys
 import time
@@ -12,6 +12,7 @@ from mmmlab import passwords, workload
 from mmmlab.lab import Lab
 
 INTERVAL = 0.2
+ROUND_INTERVAL = 1
 
 
 def write(account, tables):
@@ -21,7 +22,7 @@ def write(account, tables):
                 row = turn % 20
                 if not connection.query(f"UPDATE {table} SET n = n + 1 WHERE id = {row}"):
                     connection.query(f"INSERT INTO {table} VALUES ({row}, 0)")  # a restart empties a MEMORY table
-            time.sleep(INTERVAL)
+            time.sleep(ROUND_INTERVAL)
 
 
 def main(tables):

@@ -1,9 +1,13 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What `status`, `why` and `history` tell an operator: no false promise, and no hidden failover."""
+import json
+
 from faults.beyond_gtids import on_all_hosts
 from faults.host import switch_on
+from faults.outsider import password
 from faults.scenario import BOTH, MYSQL, scenario
+from support.lab_cluster import WRITER_IP
 
 
 def text_of(scene, node, command):
@@ -74,6 +78,31 @@ def optimize_table_is_logged_inside_a_prepared_transaction(scene):
     on_all_hosts(scene, "SELECT MAX(id) FROM app.tidy", "2")
     assert skips("slave1") == before + 1
     scene.sql(writer, "DROP TABLE app.tidy")
+
+
+@scenario(servers=BOTH, longest=2)
+def settings_that_refuse_the_application_are_reported(scene):
+    """The cluster's own accounts notice neither of them."""
+    variable = "tx_read_only" if scene.is_mariadb else "transaction_read_only"
+    scene.sql(scene.other, f"SET GLOBAL {variable} = ON")
+    scene.wait_for("the end of the promise", lambda: scene.status()["failover"]["outcome"] == "stops", 60)
+    scene.sql(scene.other, f"SET GLOBAL {variable} = OFF")
+    scene.sql(scene.writer_, "SET GLOBAL init_connect = 'SELECT * FROM no.such'")
+    scene.shell(scene.writer_, f"mysql --no-defaults -h {WRITER_IP} -u app -p{password(scene, 'app')} -e 'DO 1' || true")
+    scene.sql(scene.writer_, "SET GLOBAL init_connect = DEFAULT")
+    scene.finds("writes_failing", "init_connect")
+    scene.finds_no_more("writes_failing", 60)
+
+
+@scenario(servers=BOTH, moves=1, longest=7, timeouts=True)
+def the_history_counts_the_time_for_which_a_server_hung(scene):
+    """The outage began before the cluster noticed it."""
+    scene.lab("mysqld", scene.writer_, "freeze")
+    scene.wait(f"writer={scene.other}")
+    scene.writes_go_on()
+    scene.wait_back(scene.writer_)
+    move = json.loads(scene.run_on(scene.other, "mmm_control", "history", "--last", "1", "--json"))["moves"][-1]
+    assert move["interruption_ms"] > 2000, move
 
 
 @scenario(longest=4)

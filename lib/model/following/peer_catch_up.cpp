@@ -20,13 +20,23 @@ bool is_safe_to_fetch_from(const HostFacts& peer, const ServerFacts& self, const
     }
     const auto theirs = peer.facts->executed.of_writers();
     const bool has_only_recorded =
-        peer.name == last.writer ||
-        (!theirs.ahead_of(last.opened).empty() && theirs.is_rest_from(last.identity, last.opened));
-    return has_only_recorded && theirs.covers(self.held().of_writers()) &&
+        peer.name == last.writer || theirs.beyond_is_written_by(last.identity, last.opened);
+    return has_only_recorded &&
+           theirs.covers(without_local_writes(self.held(), self.family, last)) &&
            !theirs.ahead_of(self.executed).empty();
 }
 
 } // namespace
+
+Transactions
+without_local_writes(const Transactions& all, ServerFamily family, const WriterRecord& last)
+{
+    if (family == ServerFamily::mariadb) {
+        return all.of_writers();
+    }
+    const auto later = all.without(last.opened);
+    return all.without(later.without(later.written_by(last.identity)));
+}
 
 std::optional<ReplicateFrom> plan_peer_catch_up(
     const HostFacts& self, const std::vector<HostFacts>& peers, const WriterRecord& last)

@@ -13,6 +13,11 @@
 
 namespace mmm::model {
 
+/// Returns what the last writer had or has written. MySQL logs a TRUNCATE of each MEMORY table at
+/// its start, so after a power cut every host has transactions of its own.
+Transactions
+without_local_writes(const Transactions& all, ServerFamily family, const WriterRecord& last);
+
 /// Empty if `self` lacks nothing, is fetching already, or has no safe source. A safe source is
 /// read-only, has all that `self` holds, and is ahead only by transactions of the last term or of
 /// the terms before it.

@@ -233,16 +233,6 @@ std::vector<ServerIdentity> Transactions::writers_beyond(const Transactions& oth
     return writers;
 }
 
-bool Transactions::is_rest_from(const ServerIdentity& server, const Transactions& other) const
-{
-    if (const auto mariadb = both_as<MariadbHistory>(value_, other.value_)) {
-        return std::ranges::all_of(
-            mariadb->first.state.ranges_beyond(mariadb->second.state),
-            [&](const GtidRange& range) { return range.server == server.server_id; });
-    }
-    return written_by(server).covers(ahead_of(other));
-}
-
 Transactions Transactions::of_writers() const
 {
     const auto* mariadb = std::get_if<MariadbHistory>(&value_);

@@ -101,9 +101,6 @@ public:
     /// MySQL the server_id is not set.
     [[nodiscard]] std::vector<ServerIdentity> writers_beyond(const Transactions& other) const;
 
-    /// True if this server has written all that `other` lacks, as a writer or otherwise.
-    [[nodiscard]] bool is_rest_from(const ServerIdentity& server, const Transactions& other) const;
-
     /// Returns this set without the local writes of read-only MariaDB servers. Those writes cause
     /// no conflict, because each server has a separate domain for them.
     [[nodiscard]] Transactions of_writers() const;

@@ -129,7 +129,7 @@ constexpr auto variable_rules = std::to_array<VariableRule>({
      [](const SeenVariable& seen) { // a switchover sets it on the writer for a moment
          return is_on(seen) && seen.is_master && other_variable(seen, "read_only") != "OFF" &&
                 (seen.name != "tx_read_only" || !seen.all.contains("transaction_read_only")); },
-     "ON on a master", "remove it from my.cnf, and SET GLOBAL {}=OFF", watched},
+     "ON on a master", "remove it from my.cnf, and SET GLOBAL {}=OFF"},
     {replication_filters, refused, "a host with replication filters cannot become the writer",
      [](const SeenVariable& seen) { return seen.is_master && is_set(seen); }, "set on a master", remove_filter},
     {replication_filters, warned, "a slave with replication filters sends no semi-sync acknowledgements, and no host fetches missing transactions from it",

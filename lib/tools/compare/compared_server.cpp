@@ -6,6 +6,7 @@
 #include "lib/base/clock.h"
 #include "lib/base/format.h"
 #include "lib/db/grants.h"
+#include "lib/model/following/peer_catch_up.h"
 #include "lib/model/server/outside_source.h"
 #include "lib/model/server/privileges.h"
 #include "lib/node/observe.h"
@@ -48,15 +49,22 @@ std::optional<std::uint64_t> backlog_of(ComparedServer& reference, ComparedServe
 }
 
 /// Nothing is written without a writer, so both have the same transactions for good.
-Result<bool> has_same_transactions(const model::ServerFacts& reference, ComparedServer& host)
+Result<bool> has_same_transactions(
+    const model::ServerFacts& reference,
+    const std::optional<model::WriterRecord>& last,
+    ComparedServer& host)
 {
     const auto own = host.replication->read_facts();
     RETURN_IF_ERROR(own);
     if (!reference.read_only || !own->read_only) {
         return Error{Errc::refused, "the cluster has a writer now; compare again"};
     }
-    const auto wanted = reference.executed.of_writers();
-    const bool is_level = own->executed.covers(wanted) && wanted.covers(own->executed.of_writers());
+    const auto of_writers = [&](const model::ServerFacts& facts) {
+        return last ? model::without_local_writes(facts.executed, facts.family, *last)
+                    : facts.executed.of_writers();
+    };
+    const auto wanted = of_writers(reference);
+    const bool is_level = own->executed.covers(wanted) && wanted.covers(of_writers(*own));
     if (reference.uses_gtid && !is_level) {
         return Error{
             Errc::refused, formatted("{} has not applied the same transactions yet", host.name)};
@@ -102,7 +110,7 @@ Result<bool> wait_for_replica(ComparedServer& reference, ComparedServer& host, D
     const auto goal = reference.replication->read_facts();
     RETURN_IF_ERROR(goal);
     if (reference.is_at_rest) {
-        return has_same_transactions(*goal, host);
+        return has_same_transactions(*goal, reference.last_term, host);
     }
     if (goal->read_only && !model::is_outside(reference.name)) {
         return Error{Errc::refused, cat(reference.name, " is no longer the writer; compare again")};

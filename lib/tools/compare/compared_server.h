@@ -7,6 +7,7 @@
 #include "lib/base/result.h"
 #include "lib/db/connection.h"
 #include "lib/db/server.h"
+#include "lib/model/term/writer_record.h"
 #include "lib/node/settings.h"
 
 #include <functional>
@@ -29,6 +30,8 @@ struct ComparedServer {
     bool is_apart = false;
     /// A read-only reference, in a cluster without a writer.
     bool is_at_rest = false;
+    /// The last writer's record, for such a reference.
+    std::optional<model::WriterRecord> last_term = std::nullopt;
     /// Its start has emptied its MEMORY tables.
     bool lacks_memory_rows = false;
     /// The session of read_gently(), once that has been called.

@@ -19,9 +19,14 @@ DamageWatch::DamageWatch(const mysql::Settings& settings, mysql::ClientView& vie
 }
 
 /// The damage has ended when the table's file was removed or made anew.
-void DamageWatch::read(Log& log) const
+void DamageWatch::read(Log& log)
 {
-    log.damage = model::damage_in_log(mysql::read_new_lines(settings_, log.end), log.damage);
+    const auto lines = mysql::read_new_lines(settings_, log.end);
+    // The cluster's own accounts skip init_connect, so only the log shows this.
+    if (lines.contains("(init_connect command failed)")) {
+        init_connect_fails_until_ = Deadline::after(std::chrono::seconds(30));
+    }
+    log.damage = model::damage_in_log(lines, log.damage);
     if (log.damage && !log.damage->file.empty()) {
         const auto table = version_of(std::filesystem::path(settings_.datadir) / log.damage->file);
         if (table && log.inode.value_or(table->inode) == table->inode) {
@@ -44,6 +49,12 @@ model::Checked DamageWatch::run(const ocf::Call& call)
                 model::doubt_of_damage(*log.damage, log.end.file, call.environment.node));
             view_.damaged_file = view_.damaged_file.empty() ? log.damage->file : view_.damaged_file;
         }
+    }
+    if (!init_connect_fails_until_.passed()) {
+        checked.doubts.emplace_back(
+            model::Trouble::failing,
+            "the server disconnects new clients, because its init_connect statement fails",
+            "correct init_connect; the server's error log has the error");
     }
     return checked;
 }

@@ -24,11 +24,12 @@ private:
         std::optional<std::uint64_t> inode = std::nullopt; ///< of the damaged table
     };
 
-    void read(Log& log) const;
+    void read(Log& log);
 
     const mysql::Settings& settings_;
     mysql::ClientView& view_;
     std::vector<Log> logs_;
+    Deadline init_connect_fails_until_ = Deadline::after({});
 };
 
 } // namespace mmm::mond

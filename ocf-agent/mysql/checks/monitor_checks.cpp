@@ -5,6 +5,7 @@
 #include "lib/base/cat.h"
 #include "lib/base/clock.h"
 #include "lib/base/encoded_field.h"
+#include "lib/base/format.h"
 #include "lib/base/housekeeping.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/server/preflight.h"
@@ -38,6 +39,17 @@ check_variables(const std::string& resource, db::Server& server, const model::Ho
     for (const auto& fault :
          model::promise_faults({self.name, self.address, self.is_master, self.facts, *read})) {
         doubts.push_back({Trouble::risk, fault.cause, fault.next});
+    }
+    // A switchover sets this variable on the writer for a moment.
+    for (const auto* name : {"transaction_read_only", "tx_read_only"}) {
+        if (self.is_master && self.facts->read_only &&
+            model::value_of(read->variables, name) == "ON") {
+            doubts.push_back(
+                {Trouble::unfit,
+                 formatted("{} is ON, so as the writer it would refuse all writes", name),
+                 formatted("remove it from my.cnf, and SET GLOBAL {}=OFF", name)});
+            break;
+        }
     }
     const auto filter = filter_of_master(self);
     if (!filter.empty()) {

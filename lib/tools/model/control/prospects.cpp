@@ -498,7 +498,7 @@ NextStep way_out_of_quarantine(const Host& host)
         "on {}, list its extra transactions with {}; apply any that you need on the writer, then "
         "{}",
         host.name,
-        mention("mmm_control quarantine {}", host.name),
+        to_run("mmm_control quarantine {}", host.name).on(host.name),
         to_run("mmm_clone {}", host.name));
 }
 

@@ -44,6 +44,9 @@ void check_addresses(Review& at)
         }
     }
     if (!missing.empty()) {
+        if (at.roles.writer().empty() && at.seen.is_at_work == true) {
+            found.because.emplace_back("no_writer"); // the same failover moves them
+        }
         found.because.emplace_back("no_quorum");
         if (!std::ranges::contains(at.roles.hosts, HostState::online, &Host::state)) {
             found.because.emplace_back("disk_space");

@@ -10,6 +10,7 @@
 #include "lib/tools/model/control/restart_plan.h"
 #include "lib/tools/model/findings/holdbacks.h"
 #include "lib/tools/model/findings/rule.h"
+#include "lib/tools/model/findings/silent_writer.h"
 
 #include <algorithm>
 
@@ -138,7 +139,8 @@ void check_votes(Review& at)
             {"cluster",
              "the quorum device does not vote",
              "corosync-qdevice-tool -s shows the connection to the device"});
-    } else if (votes && offline.empty() && votes->present() < votes->expected) {
+    } else if (
+        votes && offline.empty() && votes->present() < votes->expected && !is_writer_silent(at)) {
         at.add(
             {"cluster", "Corosync expects more votes than it has", to_run("corosync-quorumtool")});
     }

@@ -485,7 +485,10 @@ void check_answer(Review& at, const Host& host)
                  ? std::vector{host.name}
                  : std::vector<std::string>{"writer_unreachable"}});
         found.error = {host.name, server->error_number, {}, "the server could not be queried"};
-        found.headline = host.promoted ? at.writer_but("its server could not be queried") : "";
+        found.headline = host.promoted ? at.writer_but(
+                                             server->denied ? "its server could not be queried"
+                                                            : "its server is not responding")
+                                       : "";
     }
 }
 

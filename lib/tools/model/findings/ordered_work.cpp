@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/model/findings/ordered_work.h"
 
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/tools/model/control/restart_plan.h"
@@ -28,6 +29,18 @@ bool is_being_restarted(const Observation& seen, const Host& host)
                                   host.progress->work == HostProgress::Work::pausing;
     return mark && mark->goes_well(seen.taken_at) && !host.promoted && !has_failed_start &&
            !has_failed_action(seen, host.name) && host.why() != HostReason::failed_applier;
+}
+
+/// A server that stays down was stopped by "restart --pause".
+std::string restart_in_words(const Observation& seen, const Host& host)
+{
+    constexpr std::int64_t usual_stop = 30;
+    const auto mark = restart_mark_of(seen.cluster, seen.roles, host.name);
+    const bool is_paused = mark && mark->phase == RestartMark::Phase::stopping && !host.running &&
+                           seen.taken_at - mark->at > usual_stop;
+    return is_paused
+               ? formatted(" {0} is paused; to start it, run mmm_control restart {0}.", host.name)
+               : formatted(" {} is being restarted.", host.name);
 }
 
 /// By the servers' own word. Pacemaker shows no writer while the old one serves until the candidate
@@ -128,7 +141,7 @@ void excuse_ordered_work(const Observation& seen, Assessment& made)
     for (const auto& host : seen.roles.hosts) {
         if (is_being_restarted(seen, host)) {
             excuse_host(made, host.name);
-            made.verdict += cat(" ", host.name, " is being restarted.");
+            made.verdict += restart_in_words(seen, host);
             made.is_maintenance = true;
         }
     }

@@ -129,7 +129,7 @@ Remark why_no_writer(const Review& at)
     for (const auto& each : at.view.status.instances) {
         const bool rises = each.role == InstanceRole::promoting;
         if (each.id == at.roles.database && at.cause({"promotion_refused"}) == nullptr &&
-            (rises || each.role == InstanceRole::demoting)) {
+            !each.nodes.empty() && (rises || each.role == InstanceRole::demoting)) {
             const auto* action = rises ? " is being promoted now" : " is being demoted now";
             return {
                 "writer",
@@ -181,7 +181,13 @@ void check_has_writer(Review& at)
 void check_second_writer(Review& at, const Host& host)
 {
     const auto* server = at.seen.server(host.name);
-    if (const auto first = at.roles.writer(); host.promoted && host.name != first) {
+    const auto first = at.roles.writer();
+    // Pacemaker lists a dead writer as promoted until it has been demoted.
+    const auto is_dead = [&](const Host* each) {
+        return each != nullptr && has_died_unrecorded(at, *each);
+    };
+    if (host.promoted && host.name != first && !is_dead(&host) &&
+        !is_dead(at.roles.find_host(first))) {
         at.add({"writer",
                 cat(first,
                     " and ",
@@ -393,11 +399,16 @@ void check_writers_report(Review& at, const Host& host)
 }
 
 std::string
-failover_headline(const std::string& to, const std::optional<TimeAway>& away, bool has_begun)
+failover_headline(const Review& at, const std::string& to, const std::optional<TimeAway>& away)
 {
-    if (has_begun) {
+    if (is_writer_silent(at)) {
         return away ? formatted("Automatic failover to {} takes {}.", to, away->in_brief())
                     : formatted("Automatic failover to {} is under way.", to);
+    }
+    const auto* writer = at.seen.server(at.roles.writer());
+    if (away && writer != nullptr && !writer->facts && !writer->denied) {
+        return formatted(
+            "If it has failed, automatic failover to {} takes {}.", to, away->in_brief());
     }
     return away ? formatted(
                       "A failover to {} would work now. It would take {}.", to, away->in_brief())
@@ -432,7 +443,7 @@ void check_failover(Review& at)
             made.failover_time = away->about;
         }
         if (made.failover == Outcome::survives) {
-            found.headline = failover_headline(host->name, away, is_writer_silent(at));
+            found.headline = failover_headline(at, host->name, away);
         }
     }
 }

@@ -218,7 +218,7 @@ void foresee_addresses(LossCase& at)
                 at.object(
                     Outcome::stops,
                     at.forecast.writer,
-                    cat("would be the writer without the resource ", id),
+                    formatted("could be promoted, but the resource {} cannot run there", id),
                     advise("{}; pcs constraint", mention("mmm_control why")));
             }
         }

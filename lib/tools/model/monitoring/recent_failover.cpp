@@ -33,7 +33,10 @@ std::string age_in_words(std::int64_t seconds)
 std::string recent_failover(const std::vector<MoveEntry>& moves, std::int64_t now)
 {
     auto newest_first = moves | std::views::reverse;
-    const auto move = std::ranges::find(newest_first, MoveKind::failover, &MoveEntry::kind);
+    // The history is read after the cluster's state, which may not show the newest failover yet.
+    const auto move = std::ranges::find_if(newest_first, [&](const MoveEntry& each) {
+        return each.kind == MoveKind::failover && each.time_ms / 1000 <= now;
+    });
     if (move == newest_first.end() || now - (move->time_ms / 1000) > per_day) {
         return {};
     }

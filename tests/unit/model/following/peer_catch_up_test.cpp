@@ -27,6 +27,19 @@ TEST(AHostWithoutAWriter, CatchesUpWithTheHostThatHasMost)
     EXPECT_EQ(source_for(self, {Host("s1").has("0-1-90"), Host("m1").has("0-1-90")}), "nobody");
 }
 
+TEST(TheLocalWritesOfMysql, AreAllThatTheLastWriterNeitherHadNorWrote)
+{
+    const std::string writer = "11111111-1111-1111-1111-111111111111";
+    const std::string former = "22222222-2222-2222-2222-222222222222";
+    const auto set = [](const std::string& text) { return Transactions::parse(text).value_or({}); };
+    WriterRecord last;
+    last.identity.uuid = writer;
+    last.opened = set(former + ":1-5");
+    EXPECT_EQ(
+        without_local_writes(set(writer + ":1-9," + former + ":1-6"), ServerFamily::mysql, last),
+        set(writer + ":1-9," + former + ":1-5"));
+}
+
 TEST(AHostWithoutAWriter, FetchesNothingThatTheLastWriterHasNotWritten)
 {
     EXPECT_EQ(source_for(Host("m2").has("0-1-90"), {Host("s1").has("0-1-95,0-11-96")}), "nobody");
