@@ -748,7 +748,8 @@ TEST(AnAdvisedCommand, IsDataInTheJson)
         return finding_json(finding_of(at, code)).compact();
     };
     EXPECT_THAT(
-        json("quarantined"), HasSubstr(R"("command":["mmm_clone","slave1"],"command_host":null)"));
+        json("quarantined"),
+        HasSubstr(R"("command":["mmm_control","quarantine","slave1"],"command_host":"slave1")"));
     EXPECT_THAT(
         json("old_data_kept"),
         HasSubstr(R"("command":["mmm_restore","--remove-old"],"command_host":"M1")"));
@@ -783,7 +784,8 @@ TEST(AnAdvisedCommand, IsPostponedIfItWouldRefuse)
     EXPECT_THAT(
         rebuild.text(),
         HasSubstr("then rebuild slave1 later (refused for now: there is no writer"));
-    EXPECT_EQ(rebuild.advised(), nullptr);
+    EXPECT_EQ(std::ranges::count_if(rebuild.parts, &NextStep::Part::is_advised), 1);
+    EXPECT_THAT(rebuild.advised()->command, testing::Contains("quarantine"));
 
     ALossSituation at;
     reports({{"settings", "back_log"}})(at, "M2");
