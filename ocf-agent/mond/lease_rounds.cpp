@@ -283,10 +283,10 @@ private:
             trouble != trouble_) {
             std::vector<model::Doubt> doubts;
             if (!enforced) {
-                doubts.push_back(
-                    {model::Trouble::risk,
-                     cat("if this host is lost, its lease cannot fence it (", trouble, ")"),
-                     "install nftables"});
+                doubts.emplace_back(
+                    model::Trouble::risk,
+                    cat("if this host is lost, its lease cannot fence it (", trouble, ")"),
+                    "install nftables");
             }
             mysql::keep_doubts(settings_.resource, "kernel", doubts);
             trouble_ = std::move(trouble);

@@ -72,26 +72,26 @@ std::vector<Doubt> ClientTroubles::judge(const ClientLook& look)
                               have_inserts_failed(before, look) && !look.has_uncommitted_changes;
     fruitless_looks_ = is_fruitless ? fruitless_looks_ + 1 : 0;
     if (look.applier_waits_for && before.applier_waits_for) {
-        doubts.push_back(
-            {Trouble::applier_blocked,
-             cat("its replication waits for a client's lock",
-                 holder_or(*look.applier_waits_for, "a backup")),
-             *look.applier_waits_for == holder_without_session ? end_prepared : end_lock_holder});
+        doubts.emplace_back(
+            Trouble::applier_blocked,
+            cat("its replication waits for a client's lock",
+                holder_or(*look.applier_waits_for, "a backup")),
+            *look.applier_waits_for == holder_without_session ? end_prepared : end_lock_holder);
     }
     if (look.wait.time >= long_lock_wait) {
-        doubts.push_back(
-            {Trouble::blocked,
-             cat("statements wait for a ",
-                 look.wait.is_for_row ? "row lock" : "table lock",
-                 holder_or(look.wait.holder, "LOCK TABLES or a long statement")),
-             end_lock_holder});
+        doubts.emplace_back(
+            Trouble::blocked,
+            cat("statements wait for a ",
+                look.wait.is_for_row ? "row lock" : "table lock",
+                holder_or(look.wait.holder, "LOCK TABLES or a long statement")),
+            end_lock_holder);
     } else if (
         fruitless_looks_ > 1 || (is_fruitless && look.inserts >= before.inserts + many_inserts)) {
-        doubts.push_back(
-            {Trouble::failing,
-             "clients' INSERTs keep being rolled back, and nothing is committed",
-             "read the application's errors: a table may be full, or a key or trigger may refuse "
-             "them"});
+        doubts.emplace_back(
+            Trouble::failing,
+            "clients' INSERTs keep being rolled back, and nothing is committed",
+            "read the application's errors: a table may be full, or a key or trigger may refuse "
+            "them");
     }
     return doubts;
 }

@@ -48,12 +48,12 @@ std::vector<Doubt> doubts_of_ways_in(const LoginsToKeep& seen)
 {
     std::vector<Doubt> doubts;
     if (const auto* missing = find_missing_account(seen)) {
-        doubts.push_back(
-            {Trouble::unfit,
-             cat("the account ",
-                 printable(cat(missing->user, "@", missing->host)),
-                 " is in use on the writer, but is missing or locked here"),
-             cat("create or unlock it on ", seen.candidate_name, ", after SET sql_log_bin=0")});
+        doubts.emplace_back(
+            Trouble::unfit,
+            cat("the account ",
+                printable(cat(missing->user, "@", missing->host)),
+                " is in use on the writer, but is missing or locked here"),
+            cat("create or unlock it on ", seen.candidate_name, ", after SET sql_log_bin=0"));
     }
     const auto& key = seen.writer.public_key;
     const auto user = std::ranges::find_if(seen.writer.accounts, [&](const OpenAccount& each) {
@@ -64,16 +64,16 @@ std::vector<Doubt> doubts_of_ways_in(const LoginsToKeep& seen)
         return doubts;
     }
     const bool is_needed = is_same_key(key, seen.applications_key);
-    doubts.push_back(
-        {is_needed ? Trouble::unfit : Trouble::remark,
-         cat("its server has another RSA key than the writer's, so after a failover ",
-             is_needed ? "the application, which has the writer's public key, would be denied"
-                       : "clients would be denied that use no TLS and may not ask for the "
-                         "public key (JDBC with useSSL=false)"),
-         cat("use TLS, or copy private_key.pem and public_key.pem from the data directory of ",
-             seen.writer_name,
-             ", then mmm_control restart ",
-             seen.candidate_name)});
+    doubts.emplace_back(
+        is_needed ? Trouble::unfit : Trouble::remark,
+        cat("its server has another RSA key than the writer's, so after a failover ",
+            is_needed ? "the application, which has the writer's public key, would be denied"
+                      : "clients would be denied that use no TLS and may not ask for the "
+                        "public key (JDBC with useSSL=false)"),
+        cat("use TLS, or copy private_key.pem and public_key.pem from the data directory of ",
+            seen.writer_name,
+            ", then mmm_control restart ",
+            seen.candidate_name));
     return doubts;
 }
 

@@ -202,10 +202,10 @@ Result<model::Checked> OwnAccounts::run(const ocf::Call& call)
                 path.empty() ? std::nullopt : end_of_certificate(path, call.deadline)) {
             read->expiries.push_back({false, path, *end});
         } else if (!path.empty()) {
-            doubts.push_back(
-                {model::Trouble::unchecked,
-                 cat("not checked: when the TLS certificate ", path, " expires"),
-                 cat("try: openssl x509 -noout -enddate -in ", path)});
+            doubts.emplace_back(
+                model::Trouble::unchecked,
+                cat("not checked: when the TLS certificate ", path, " expires"),
+                cat("try: openssl x509 -noout -enddate -in ", path));
         }
     }
     std::ranges::move(

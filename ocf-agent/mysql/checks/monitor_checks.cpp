@@ -38,34 +38,34 @@ check_variables(const std::string& resource, db::Server& server, const model::Ho
     std::vector<model::Doubt> doubts;
     for (const auto& fault :
          model::promise_faults({self.name, self.address, self.is_master, self.facts, *read})) {
-        doubts.push_back({Trouble::risk, fault.cause, fault.next});
+        doubts.emplace_back(Trouble::risk, fault.cause, fault.next);
     }
     // A switchover sets this variable on the writer for a moment.
     for (const auto* name : {"transaction_read_only", "tx_read_only"}) {
         if (self.is_master && self.facts->read_only &&
             model::value_of(read->variables, name) == "ON") {
-            doubts.push_back(
-                {Trouble::unfit,
-                 formatted("{} is ON, so as the writer it would refuse all writes", name),
-                 formatted("remove it from my.cnf, and SET GLOBAL {}=OFF", name)});
+            doubts.emplace_back(
+                Trouble::unfit,
+                formatted("{} is ON, so as the writer it would refuse all writes", name),
+                formatted("remove it from my.cnf, and SET GLOBAL {}=OFF", name));
             break;
         }
     }
     const auto filter = filter_of_master(self);
     if (!filter.empty()) {
-        doubts.push_back(
-            {Trouble::gap,
-             cat("its replication filters out changes (",
-                 filter,
-                 "), so it cannot take over without data loss"),
-             cat("remove that setting, then mmm_clone ", self.name)});
+        doubts.emplace_back(
+            Trouble::gap,
+            cat("its replication filters out changes (",
+                filter,
+                "), so it cannot take over without data loss"),
+            cat("remove that setting, then mmm_clone ", self.name));
     }
     if (self.facts->semi_sync.has_other_receivers && self.facts->read_only) {
-        doubts.push_back(
-            {Trouble::risk,
-             "a named replication channel is running, so this host sends no semi-sync "
-             "acknowledgements",
-             "move that channel to the writer"});
+        doubts.emplace_back(
+            Trouble::risk,
+            "a named replication channel is running, so this host sends no semi-sync "
+            "acknowledgements",
+            "move that channel to the writer");
     }
     // A server whose commits wait does not tell the filters of its log. They change only with a
     // restart, which ends this memory as well.
@@ -73,12 +73,12 @@ check_variables(const std::string& resource, db::Server& server, const model::Ho
                                ? model::log_fault(*read)
                                : read_agent_state(resource).log_fault;
     if (!log_fault) {
-        doubts.push_back(
-            {Trouble::unchecked,
-             "not checked: the filters of the binary log, because a commit or a statement may hold "
-             "the log's lock"});
+        doubts.emplace_back(
+            Trouble::unchecked,
+            "not checked: the filters of the binary log, because a commit or a statement may hold "
+            "the log's lock");
     } else if (!log_fault->empty() && self.is_master) {
-        doubts.push_back({Trouble::risk, *log_fault, "remove the filter from my.cnf"});
+        doubts.emplace_back(Trouble::risk, *log_fault, "remove the filter from my.cnf");
     }
     update_agent_state(resource, [&](AgentState& state) {
         state.log_fault = log_fault;

@@ -220,12 +220,12 @@ void judge_notes(const Settings& settings, const Result<>& written)
     const bool is_silent = !written && model::needs_proof(settings.durability);
     std::vector<model::Doubt> doubts;
     if (!written) {
-        doubts.push_back(
-            {is_silent ? model::Trouble::no_notes : model::Trouble::risk,
-             cat("it cannot write its state files in ",
-                 model::lasting_directory,
-                 is_silent ? ", so it sends no semi-sync acknowledgements" : ""),
-             "free some disk space there, or make that directory writable"});
+        doubts.emplace_back(
+            is_silent ? model::Trouble::no_notes : model::Trouble::risk,
+            cat("it cannot write its state files in ",
+                model::lasting_directory,
+                is_silent ? ", so it sends no semi-sync acknowledgements" : ""),
+            "free some disk space there, or make that directory writable");
         if (!read_agent_state(settings.resource).doubts.contains("notes")) {
             log::failure(written);
         }

@@ -150,7 +150,7 @@ model::Checked check_jobs(const std::string& resource)
                 resource, *job, formatted("it took longer than {} s", job->budget.count()));
         }
         if (auto line = model::describe_job(*job, record_of(*job), uptime_ms())) {
-            checked.doubts.push_back({model::Trouble::job, *std::move(line)});
+            checked.doubts.emplace_back(model::Trouble::job, *std::move(line));
         }
     }
     return checked;
