@@ -88,7 +88,8 @@ def settings_that_refuse_the_application_are_reported(scene):
     scene.wait_for("the end of the promise", lambda: scene.status()["failover"]["outcome"] == "stops", 60)
     scene.sql(scene.other, f"SET GLOBAL {variable} = OFF")
     scene.sql(scene.writer_, "SET GLOBAL init_connect = 'SELECT * FROM no.such'")
-    scene.shell(scene.writer_, f"mysql --no-defaults -h {WRITER_IP} -u app -p{password(scene, 'app')} -e 'DO 1' || true")
+    client = f"mysql --no-defaults -h {WRITER_IP} -u app -p{password(scene, 'app')}"
+    scene.shell(scene.writer_, f"{client} -e 'DO 1' || true")
     scene.sql(scene.writer_, "SET GLOBAL init_connect = DEFAULT")
     scene.finds("writes_failing", "init_connect")
     scene.finds_no_more("writes_failing", 60)
