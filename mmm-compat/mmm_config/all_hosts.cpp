@@ -542,8 +542,9 @@ std::optional<Outcome> apply_on_all_hosts(
     }
     if (!hosts.ssh_failures().empty()) {
         warnings.push_back(formatted(
-            "warning: {}. So the other hosts keep their cluster.conf, and only the cluster's "
-            "configuration is changed; --this-host does that without this warning",
+            "warning: {}. So only Pacemaker's configuration was compared and changed. For server "
+            "settings and passwords, copy cluster.conf to each host and run \"mmm_config host\" "
+            "there. --this-host hides this warning",
             hosts.ssh_failures().front()));
     }
     return std::nullopt;

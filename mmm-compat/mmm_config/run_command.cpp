@@ -227,10 +227,6 @@ struct Runner {
                    : apply(wanted, command, around.host, around.cluster, around.preflight, confirm);
         add_new(outcome.messages, warnings);
         outcome = with_failover_check(std::move(outcome), around);
-        if (!on_all && !warnings.empty()) {
-            outcome.text += "only Pacemaker's configuration was checked; to apply server settings "
-                            "and passwords, run \"mmm_config host\" on each host\n";
-        }
         if (!command.wait || command.dry_run || outcome.exit_status != exit_done) {
             return outcome;
         }
