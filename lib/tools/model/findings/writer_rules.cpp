@@ -181,13 +181,7 @@ void check_has_writer(Review& at)
 void check_second_writer(Review& at, const Host& host)
 {
     const auto* server = at.seen.server(host.name);
-    const auto first = at.roles.writer();
-    // Pacemaker lists a dead writer as promoted until it has been demoted.
-    const auto is_dead = [&](const Host* each) {
-        return each != nullptr && has_died_unrecorded(at, *each);
-    };
-    if (host.promoted && host.name != first && !is_dead(&host) &&
-        !is_dead(at.roles.find_host(first))) {
+    if (const auto first = at.roles.writer(); host.promoted && host.name != first) {
         at.add({"writer",
                 cat(first,
                     " and ",
