@@ -8,6 +8,7 @@
 #include "lib/base/subprocess.h"
 #include "lib/base/wait.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/db/error_codes.h"
 #include "lib/model/cluster/cluster_view.h"
 #include "lib/model/following/peer_catch_up.h"
 #include "lib/model/stored/stored_state.h"
@@ -157,7 +158,7 @@ Result<> truncate_on_all_hosts(const Settings& settings, Deadline deadline)
         });
     };
     auto done = truncate();
-    if (done || was_locked) {
+    if (done || was_locked || done.error().number != db::lock_wait_timeout) {
         return done;
     }
     RETURN_IF_ERROR(server.end_client_sessions());
