@@ -10,6 +10,7 @@
 #include "lib/model/host/host_report.h"
 #include "lib/model/host/operator_request.h"
 #include "lib/model/host/voters.h"
+#include "lib/model/notes/attribute_copies.h"
 #include "lib/model/promotion/last_term.h"
 #include "lib/model/promotion/late_records.h"
 #include "lib/model/promotion/witnesses.h"
@@ -120,7 +121,7 @@ private:
         return texts_of({what, host})[host];
     }
 
-    /// The candidate's attribute, or its copy if somebody has just removed all attributes.
+    /// The candidate's attribute, or its copy if the configuration has just lost it.
     std::string kept_text_of(Stored what, const std::optional<OwnMemory>& own)
     {
         const auto& self = inputs_.self.name;
@@ -129,8 +130,9 @@ private:
             return text;
         }
         const auto copy = own->notes.attributes.find(attribute_name(what, resource_));
-        return copy != own->notes.attributes.end() && text_of("kept", self).empty() ? copy->second
-                                                                                    : "";
+        const bool counts = copy != own->notes.attributes.end() &&
+                            are_copies_newer(own->notes, resource_, text_of("kept", self));
+        return counts ? copy->second : "";
     }
 
     bool is_in_quarantine(const std::string& host)

@@ -79,12 +79,7 @@ Result<> note_unchecked_tables(
     }
     log::failure(write_doubted_tables(environment.resource, environment.node, crash, listed));
     log::warning(cat(environment.node, ": ", model::describe_crash(crash)));
-    RETURN_IF_ERROR(
-        cluster::PacemakerTools().set_permanent_attribute(
-            model::attribute_name("crashed", environment.resource),
-            crash.to_text(),
-            environment.node,
-            call.deadline.within(tool_budget)));
+    RETURN_IF_ERROR(set_kept_attribute(call, "crashed", crash.to_text()));
     // The configuration's file changes a moment later, and the host must not be ONLINE meanwhile.
     return change_agent_state(environment.resource, [&](AgentState& state) {
         state.difference = {

@@ -5,9 +5,11 @@
 #include "ocf-agent/mysql/memory/kept_attributes.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/clock.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/cluster/pacemaker_tools.h"
+#include "lib/model/notes/attribute_copies.h"
 #include "lib/model/stored/stored_state.h"
 #include "lib/node/agent_state.h"
 #include "lib/node/note_store.h"
@@ -74,10 +76,12 @@ Result<StateValues> put_attributes_back(const ocf::Call& call, const StateValues
 {
     auto present = read_kept_attributes(call);
     RETURN_IF_ERROR(present);
-    for (const auto& [name, value] : copies) {
-        if (present->emplace(name, value).second) {
+    for (const auto what : kept_attributes) {
+        const auto name = model::attribute_name(what, call.environment.resource);
+        const auto value = value_of(copies, name);
+        if (!value.empty() && present->emplace(name, value).second) {
             log::notice(
-                cat("somebody has removed this host's node attributes: setting ", name, " again"));
+                cat("the cluster has lost this host's node attributes: setting ", name, " again"));
             RETURN_IF_ERROR(write_own_attribute(call, name, value));
         }
     }
@@ -96,17 +100,25 @@ Result<> keep_attributes(const ocf::Call& call)
     // Read last, so that a sweep between the reads shows.
     const auto kept = read_own_attribute(call, "kept");
     RETURN_IF_ERROR(kept);
-    if (kept->empty() && !notes->attributes.empty()) {
+    const bool are_lost = model::are_copies_newer(*notes, resource, *kept);
+    if (are_lost && !notes->attributes.empty()) {
         present = put_attributes_back(call, notes->attributes);
         RETURN_IF_ERROR(present);
     }
     // "kept" is set before there are copies, and removed after them.
     const auto name = model::attribute_name("kept", resource);
-    if (kept->empty() && !present->empty()) {
-        RETURN_IF_ERROR(write_own_attribute(call, name, "1"));
+    const auto stamp = present->empty() ? "" : value_of(notes->attributes, name);
+    if (are_lost && !present->empty()) {
+        RETURN_IF_ERROR(write_own_attribute(call, name, stamp.empty() ? "1" : stamp));
     }
-    RETURN_IF_ERROR(
-        change_notes(resource, [&](model::HostNotes& now) { now.attributes = *present; }));
+    if (!stamp.empty()) {
+        present->emplace(name, stamp);
+    }
+    RETURN_IF_ERROR(change_notes(resource, [&](model::HostNotes& now) {
+        if (now.attributes == notes->attributes) { // otherwise a start has just added one
+            now.attributes = *present;
+        }
+    }));
     // "mmm_control compare" waits for this.
     if (const auto result = present->find(model::attribute_name("compared", resource));
         result != present->end()) {
@@ -117,6 +129,30 @@ Result<> keep_attributes(const ocf::Call& call)
                 call.deadline.within(tool_budget)));
     }
     return !kept->empty() && present->empty() ? write_own_attribute(call, name, "") : Result<>();
+}
+
+Result<> set_kept_attribute(const ocf::Call& call, model::Stored what, const std::string& value)
+{
+    const auto& resource = call.environment.resource;
+    const auto name = model::attribute_name(what, resource);
+    const auto kept = model::attribute_name("kept", resource);
+    const auto stamp = cat(wall_clock_ms());
+    const auto before = read_own_attribute(call, "kept");
+    RETURN_IF_ERROR(before);
+    bool are_others_lost = true;
+    // A host whose notes cannot be written starts all the same.
+    log::failure(change_notes(resource, [&](model::HostNotes& notes) {
+        are_others_lost =
+            !notes.attributes.empty() && model::are_copies_newer(notes, resource, *before);
+        notes.attributes[name] = value;
+        notes.attributes[kept] = stamp;
+    }));
+    const auto set = [&](const std::string& attribute, const std::string& text) {
+        return cluster::PacemakerTools().set_permanent_attribute(
+            attribute, text, call.environment.node, call.deadline.within(tool_budget));
+    };
+    RETURN_IF_ERROR(set(name, value));
+    return are_others_lost ? Result<>() : set(kept, stamp); // keep_attributes() has work left
 }
 
 Result<> keep_highest_billion(const ocf::Call& call, const model::Transactions& executed)
@@ -161,10 +197,11 @@ std::string with_swept_copy(const ocf::Call& call, model::Stored what, const std
         return text;
     }
     const auto& resource = call.environment.resource;
-    auto copy =
-        read_host_notes(resource).value_or({}).attributes[model::attribute_name(what, resource)];
+    auto notes = read_host_notes(resource).value_or({});
+    auto copy = notes.attributes[model::attribute_name(what, resource)];
     const ocf::Call now{call.environment, call.parameters, Deadline::after(hearsay_budget)};
-    if (copy.empty() || read_own_attribute(now, "kept").value_or("").empty()) {
+    if (copy.empty() ||
+        model::are_copies_newer(notes, resource, read_own_attribute(now, "kept").value_or(""))) {
         return copy;
     }
     return read_own_attribute(now, what).value_or(copy); // both may just have been put back
