@@ -9,6 +9,7 @@
 #include "lib/base/text.h"
 #include "lib/model/server/filters.h"
 #include "lib/model/server/server_version.h"
+#include "lib/model/server/sql_name.h"
 
 #include <vector>
 
@@ -38,6 +39,26 @@ Result<bool> is_filled(Connection& connection, const std::string& table)
     const auto first = connection.query(cat("SELECT 1 FROM ", table, " LIMIT 1"));
     RETURN_IF_ERROR(first);
     return !first->empty();
+}
+
+Result<std::vector<MemoryTable>> read_sizes(Connection& connection, const std::string& condition)
+{
+    RETURN_IF_ERROR(connection.execute(
+        "SET @unused = 0 /*!80003 , SESSION information_schema_stats_expiry = 0 */"));
+    const auto rows = connection.query(formatted(
+        "SELECT TABLE_SCHEMA AS db, TABLE_NAME AS name, MAX_DATA_LENGTH AS room FROM "
+        "information_schema.TABLES WHERE ENGINE = 'MEMORY' AND {}",
+        condition));
+    RETURN_IF_ERROR(rows);
+    std::vector<MemoryTable> tables;
+    tables.reserve(rows->size());
+    for (std::size_t row = 0; row < rows->size(); ++row) {
+        tables.push_back(
+            {rows->text(row, "db"),
+             rows->text(row, "name"),
+             parse_number<std::uint64_t>(rows->text(row, "room")).value_or(0)});
+    }
+    return tables;
 }
 
 } // namespace
@@ -103,6 +124,58 @@ Result<> truncate_memory_tables(
         }
     }
     return connection.execute("UNLOCK TABLES");
+}
+
+Result<> despite_super_read_only(Connection& connection, const std::function<Result<>()>& write)
+{
+    if (!model::version_has(connection.server_version(), model::Capability::super_read_only)) {
+        return write();
+    }
+    RETURN_IF_ERROR(connection.execute("SET GLOBAL super_read_only = 0"));
+    auto written = write();
+    // The host may have been promoted meanwhile.
+    RETURN_IF_ERROR(connection.execute("SET GLOBAL super_read_only = @@GLOBAL.read_only"));
+    return written;
+}
+
+Result<std::vector<MemoryTable>> read_memory_table_sizes(Connection& connection)
+{
+    return read_sizes(connection, "TABLE_SCHEMA <> 'information_schema'");
+}
+
+Result<MemoryTable>
+read_memory_table_size(Connection& connection, std::string_view schema, std::string_view name)
+{
+    const auto tables = read_sizes(
+        connection,
+        formatted(
+            "TABLE_SCHEMA = {} AND TABLE_NAME = {}",
+            connection.quoted(schema),
+            connection.quoted(name)));
+    RETURN_IF_ERROR(tables);
+    if (tables->empty()) {
+        return Error{Errc::query_failed, formatted("{}.{} is no MEMORY table", schema, name)};
+    }
+    return tables->front();
+}
+
+Result<> truncate_with_room(Connection& connection, const MemoryTable& table)
+{
+    const auto truncate = formatted(
+        "TRUNCATE TABLE {}.{}", model::sql_name(table.schema), model::sql_name(table.name));
+    RETURN_IF_ERROR(connection.execute(truncate));
+    const auto usual = read_memory_table_size(connection, table.schema, table.name);
+    RETURN_IF_ERROR(usual);
+    if (usual->room_bytes == 0 || usual->room_bytes >= table.room_bytes) {
+        return {};
+    }
+    // The limit also covers the indexes, so only the ratio is known. The server rounds down.
+    RETURN_IF_ERROR(connection.execute(formatted(
+        "SET SESSION max_heap_table_size ="
+        " CAST(@@session.max_heap_table_size / {} * {} * 1.01 AS UNSIGNED)",
+        usual->room_bytes,
+        table.room_bytes)));
+    return connection.execute(truncate);
 }
 
 } // namespace mmm::db

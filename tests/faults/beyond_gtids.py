@@ -135,11 +135,12 @@ def the_writer_dies_in_a_commit_that_has_read_aria(scene):
     scene.sql(scene.other, "DROP TABLE app.paid, app.rates")
 
 
-@scenario(moves=1, longest=3, restarts=1)
+@scenario(moves=1, longest=3, restarts=1, has_site=False)
 def the_writer_dies_right_after_logged_ddl(scene):
     """Nothing is in doubt."""
     scene.writes_for(2)  # files count whole seconds, and the client's table may be new
-    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS")  # an earlier scenario's Aria table would be in doubt
+    # The agent reads the last two files, where an earlier scenario's Aria table would be in doubt.
+    scene.sql(scene.writer_, "FLUSH LOCAL BINARY LOGS; FLUSH LOCAL BINARY LOGS")
     before = scene.lab("logs", scene.writer_).count("its server has crashed, so")
     scene.shell(scene.writer_, "mysql app -e 'CREATE TABLE work (id INT); TRUNCATE work; RENAME TABLE work TO done; "
                                "CREATE TABLE gone (id INT); DROP TABLE gone'; pkill -KILL -x 'mysqld|mariadbd'")
@@ -168,7 +169,7 @@ def a_replica_is_killed_under_xa(scene):
         play(scene, [kill_replica] * 4)
 
 
-@scenario(servers=BOTH, longest=3)
+@scenario(servers=BOTH, longest=3, has_site=False)
 def a_replica_loses_the_rows_of_a_memory_table(scene):
     """A restart refills the table. With an INSERT trigger it cannot be refilled, so restart refuses. After a kill the
     host serves no readers until the writer's table is empty too."""
@@ -181,7 +182,7 @@ def a_replica_loses_the_rows_of_a_memory_table(scene):
     refusal = scene.control("restart", "slave1")
     assert "would empty its MEMORY tables (app.carts)" in refusal, refusal
     scene.kill("slave1")
-    scene.why_says("slave1", "has emptied its MEMORY tables (app.carts)")
+    scene.why_says("slave1", "its MEMORY tables (app.carts) have been emptied")
     scene.why_says("slave1", "the data comparison")
     assert "INSERT trigger" in scene.control("compare", "--auto", "slave1")
     assert scene.not_online() == {"slave1": "AWAITING_RECOVERY"}

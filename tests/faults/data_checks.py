@@ -205,6 +205,23 @@ def memory_tables_are_refilled_after_crashes_and_a_clone(scene):
     drop_and_wait(scene, "sessions")
 
 
+@scenario(has_site=False, servers=BOTH, longest=8)
+def a_memory_table_has_more_room_on_the_writer(scene):
+    """Its session has raised max_heap_table_size, which is not replicated. The replicas get the same rows and room,
+    also after a restart."""
+    scene.sql(scene.writer_, "SET SESSION max_heap_table_size = 64 * 1024 * 1024; CREATE TABLE app.wide "
+                             "(id INT, n INT, text VARBINARY(20000)) ENGINE=MEMORY; INSERT INTO app.wide VALUES (1, 0, '')")
+    for step in range(11):  # 40 MB, and the usual limit is 16
+        scene.sql(scene.writer_, f"INSERT INTO app.wide SELECT id + {2 ** step}, 0, '' FROM app.wide")
+    rows = "SELECT COUNT(*), SUM(id) FROM app.wide"
+    on_all_hosts(scene, rows, scene.sql(scene.writer_, rows), within=120)
+    scene.wait_until_whole()
+    scene.kill("slave1")
+    scene.wait_back("slave1")
+    on_all_hosts(scene, rows, scene.sql(scene.writer_, rows))
+    drop_and_wait(scene, "wide")
+
+
 @scenario(has_site=False, servers=BOTH, longest=40, stops_writes="the other master is in standby")
 def a_restarted_writer_empties_the_replicas_memory_tables(scene):
     """No other master can take over, so the writer returns with an empty table. Its rows can be inserted again,

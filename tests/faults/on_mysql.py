@@ -31,6 +31,7 @@ ON_MYSQL = (
     "hosts-compare-their-tables-after-a-power-cut",
     "memory-tables-are-refilled-after-crashes-and-a-clone",
     "a-restarted-writer-empties-the-replicas-memory-tables",
+    "a-memory-table-has-more-room-on-the-writer",
     "cut-off-the-writer",
     "cut-replication-to-all",
     "damage-counts-when-the-server-confirms-it",

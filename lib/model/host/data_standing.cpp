@@ -155,7 +155,7 @@ std::string describe_crash(const UncheckedTables& crash)
     const auto of_memory = cat("its MEMORY tables (", join(crash.emptied, ", "), ")");
     if (!crash.is_of_crash()) {
         return formatted(
-            "the start of its server has emptied {}; their rows are copied from the writer "
+            "{} have been emptied, usually by a restart; their rows are copied from the writer "
             "automatically",
             of_memory);
     }

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-2.0-or-later
 #include "lib/tools/compare/memory_refill.h"
 
-#include "lib/base/cat.h"
 #include "lib/base/format.h"
-#include "lib/model/server/server_version.h"
+#include "lib/db/memory_tables.h"
 #include "lib/tools/adapters/catalog_queries.h"
 
 #include <utility>
@@ -32,6 +31,9 @@ Result<> check_no_insert_trigger(db::Connection& host, const model::TableName& t
 
 Result<bool> copy_memory_rows(const Alignment& what, const CompareMonitor& monitor)
 {
+    const auto& name = what.table.name;
+    const auto size = db::read_memory_table_size(what.source.rows, name.schema, name.name);
+    RETURN_IF_ERROR(size);
     auto aligned = align_sessions(what, monitor);
     RETURN_IF_ERROR(aligned);
     if (!*aligned) {
@@ -49,7 +51,7 @@ Result<bool> copy_memory_rows(const Alignment& what, const CompareMonitor& monit
         }));
     }
     auto& host = (*aligned)->host.connection;
-    RETURN_IF_ERROR(host.execute(cat("TRUNCATE TABLE ", model::sql_name(what.table.name))));
+    RETURN_IF_ERROR(db::truncate_with_room(host, *size));
     for (const auto& statement : inserts) {
         RETURN_IF_ERROR(host.execute(statement));
     }
@@ -63,13 +65,11 @@ Result<bool> refill_memory_table(Alignment what, const CompareMonitor& monitor)
     auto& host = what.host.rows;
     RETURN_IF_ERROR(check_no_insert_trigger(host, what.table.name));
     what.is_for_writing = true;
-    if (!model::version_has(host.server_version(), model::Capability::super_read_only)) {
-        return copy_memory_rows(what, monitor);
-    }
-    // read_only stays on, and keeps the application out. The host may be promoted meanwhile.
-    RETURN_IF_ERROR(host.execute("SET GLOBAL super_read_only = 0"));
-    auto copied = copy_memory_rows(what, monitor);
-    RETURN_IF_ERROR(host.execute("SET GLOBAL super_read_only = @@GLOBAL.read_only"));
+    Result<bool> copied = false;
+    RETURN_IF_ERROR(db::despite_super_read_only(host, [&] {
+        copied = copy_memory_rows(what, monitor);
+        return Result<>();
+    }));
     return copied;
 }
 

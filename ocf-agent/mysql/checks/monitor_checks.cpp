@@ -11,6 +11,7 @@
 #include "lib/model/server/preflight.h"
 #include "lib/model/stored/stored_state.h"
 #include "ocf-agent/mysql/checks/check_runner.h"
+#include "ocf-agent/mysql/checks/memory_room_job.h"
 #include "ocf-agent/mysql/checks/optimize_job.h"
 #include "ocf-agent/mysql/host/package_care.h"
 #include "ocf-agent/mysql/host/report.h"
@@ -132,6 +133,7 @@ void run_monitor_checks(
                           }});
         run_if_due(call, {{"jobs", {}, any, 5s, 1s}, [&](const ocf::Call&) {
                               free_blocked_optimize(settings, *self.facts);
+                              free_full_memory_table(call, settings, *self.facts);
                               return check_jobs(resource);
                           }});
         const auto retry = check_retry(resource, *self.facts);

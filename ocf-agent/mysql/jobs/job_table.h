@@ -51,11 +51,12 @@ inline constexpr Job peer_comparison{"peers", "mmm-compare", "the data compariso
 inline constexpr Job peer_catch_up{"catch-up", "mmm-follower", "catching up for the data comparison", 1min, short_pauses};
 /// It waits for a replica's acknowledgement, like any commit.
 inline constexpr Job memory_reset{"memory", "mmm-memory", "emptying the MEMORY tables of the replicas", month};
+inline constexpr Job memory_room{"room", "mmm-memory", "enlarging a full MEMORY table", 1min, short_pauses};
 
 inline constexpr std::array all{
     &start, &shutdown, &start_pause, &relay_log, &next_writer, &new_writer, &salvage, &sessions,
     &optimize, &other_site, &notes, &write_back, &last_report, &log_flush, &defect, &closing, &move_report,
-    &first_commit, &history, &losses, &comparison, &peer_comparison, &peer_catch_up, &memory_reset};
+    &first_commit, &history, &losses, &comparison, &peer_comparison, &peer_catch_up, &memory_reset, &memory_room};
 // clang-format on
 
 } // namespace mmm::mysql::jobs

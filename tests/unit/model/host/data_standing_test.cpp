@@ -60,7 +60,9 @@ TEST(ADoubtOfData, DoesNotCallACleanStartACrash)
     const UncheckedTables start{.tables = {}, .emptied = {"shop.cache"}};
     EXPECT_THAT(
         describe_doubt_of_data({}, start),
-        AllOf(HasSubstr("has emptied its MEMORY tables (shop.cache)"), Not(HasSubstr("crashed"))));
+        AllOf(
+            HasSubstr("its MEMORY tables (shop.cache) have been emptied"),
+            Not(HasSubstr("crashed"))));
 }
 
 TEST(ADoubtOfData, IsTheDifferenceIfOneWasFound)
