@@ -91,7 +91,7 @@ def settings_that_refuse_the_application_are_reported(scene):
     client = f"mysql --no-defaults -h {WRITER_IP} -u app -p{password(scene, 'app')}"
     scene.shell(scene.writer_, f"{client} -e 'DO 1' || true")
     scene.sql(scene.writer_, "SET GLOBAL init_connect = DEFAULT")
-    scene.finds("writes_failing", "init_connect")
+    scene.finds("writes_failing", "init_connect", "'level': 'critical'")
     scene.finds_no_more("writes_failing", 60)
 
 

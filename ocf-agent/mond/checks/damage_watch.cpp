@@ -51,10 +51,12 @@ model::Checked DamageWatch::run(const ocf::Call& call)
         }
     }
     if (!init_connect_fails_until_.passed()) {
+        constexpr unsigned init_connect_error = 1184; // what the clients get
         checked.doubts.emplace_back(
             model::Trouble::failing,
             "the server disconnects new clients, because its init_connect statement fails",
             "correct init_connect; the server's error log has the error");
+        checked.doubts.back().error = init_connect_error;
     }
     return checked;
 }

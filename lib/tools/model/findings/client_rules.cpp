@@ -32,16 +32,18 @@ void check_hold(Review& at, const Host& host)
     }
 }
 
-/// The server does not answer this node, and all its replicas have lost it.
+/// The server does not answer this node, and no replica that answers is connected to it. One of
+/// them at least tries to connect: the others may have been stopped on purpose.
 bool is_lost_to_all(const Review& at, const Host& writer)
 {
     const auto* own = at.seen.server(writer.name);
-    const auto has_lost_it = [&](const HostFacts& each) {
-        return each.facts && each.facts->link && each.facts->link->receiver == Receiver::connecting;
+    const auto has_receiver = [&](Receiver state) {
+        return std::ranges::any_of(at.seen.servers, [&](const HostFacts& each) {
+            return each.facts && each.facts->link && each.facts->link->receiver == state;
+        });
     };
-    const auto count = std::ranges::count_if(at.seen.servers, has_lost_it);
-    return own != nullptr && !own->facts && !own->denied && count > 0 &&
-           count + 1 == std::ssize(at.seen.servers);
+    return own != nullptr && !own->facts && !own->denied && has_receiver(Receiver::connecting) &&
+           !has_receiver(Receiver::running);
 }
 
 void check_writer_reached(Review& at, const Host& host)
@@ -108,9 +110,11 @@ void check_writes(Review& at, const Host& host)
     const auto before = at.made.findings.size();
     add_refusal_of_clients(at, host);
     if (at.made.findings.size() == before && !host.commit_wait) {
-        add_trouble(at, host, Trouble::failing, "");
-        // The counters do not tell whether that is the application's own affair.
-        if (at.made.findings.size() > before) {
+        const auto doubt = std::ranges::find(host.doubts, Trouble::failing, &Doubt::trouble);
+        // Without an error, only counters tell of it, and it may be the application's own affair.
+        const bool is_refusal = doubt != host.doubts.end() && doubt->error != 0;
+        add_trouble(at, host, Trouble::failing, is_refusal ? "new clients cannot write" : "");
+        if (at.made.findings.size() > before && !is_refusal) {
             at.made.findings.back().weight = Weight::warning;
         }
     }

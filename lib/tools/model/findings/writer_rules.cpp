@@ -320,6 +320,12 @@ void check_writable(Review& at, const Host& host)
                        "wait if a switchover is running; otherwise: crm_mon -1rf",
                        {"no_quorum"}}))
             .headline = at.writer_but("its server is read-only");
+    } else if (host.promoted && server != nullptr && server->facts && server->facts->offline_mode) {
+        at.add({host.name,
+                "offline_mode is ON, so the server admits only administrators",
+                formatted("on {}: SET GLOBAL offline_mode=OFF", host.name),
+                {"writer_unreachable", "writes_failing"}})
+            .headline = at.writer_but("its server refuses the applications");
     }
 }
 
