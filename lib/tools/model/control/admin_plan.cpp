@@ -3,6 +3,7 @@
 #include "lib/tools/model/control/admin_plan.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/text.h"
 
 #include <algorithm>
@@ -151,6 +152,14 @@ AdminDecision plan_online(const ClusterStatus& status, const MmmView& roles, std
     if (target->state != HostState::admin_offline &&
         target->state != HostState::awaiting_recovery) {
         return wrong_state(*target, Kind::online);
+    }
+    if (target->state == HostState::awaiting_recovery &&
+        (target->why() == HostReason::quarantine ||
+         (target->why() == HostReason::data_in_doubt && target->is_known_to_differ()))) {
+        return formatted(
+            "ERROR: Host '{0}' can't be switched to ONLINE, because its data differs from the "
+            "writer's. Next: mmm_control why {0}.",
+            host);
     }
     if (auto refusal = refuse_for_others_order(roles, *target)) {
         return *refusal;

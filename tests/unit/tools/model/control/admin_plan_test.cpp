@@ -71,6 +71,17 @@ TEST(SetOnline, IsForHostsThatWaitForAnOperator)
     }
 }
 
+TEST(SetOnline, RefusesAQuarantinedHostAtOnce)
+{
+    auto cluster = awaiting("M2");
+    cluster.node("M2").attributes["mmm-reason-mysql"] = "has transactions the writer lacks";
+    cluster.node("M2").attributes["mmm-why-mysql"] = "quarantine";
+    EXPECT_EQ(
+        sentence(online(cluster, "M2")),
+        "ERROR: Host 'M2' can't be switched to ONLINE, because its data differs from the writer's. "
+        "Next: mmm_control why M2.");
+}
+
 TEST(SetOnline, NeedsPingAndMysql)
 {
     constexpr auto refusal =
