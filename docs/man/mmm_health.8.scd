@@ -23,7 +23,7 @@ memory for its line and headers and those of the answer. Cookies count twice, an
 # CHECKS
 
 *primary*, also *read-write*, *master*, *leader* and */*
-	The server is promoted, writable and answers, and the primary's lease has not expired.
+	The server is promoted, writable and answers, and its self-demotion timeout has not passed.
 
 *replica*
 	The host is ONLINE and not promoted, and its server is read-only and answers.

@@ -361,12 +361,12 @@ constexpr std::array parameters{
         .name = "lease",
         .type = integer,
         .default_value = "10",
-        .shortdesc = "Seconds the writer stays writable without a quorate cluster",
+        .shortdesc = "Self-demotion timeout: seconds the writer stays writable without quorum",
         .longdesc =
             "When corosync has not answered, has had no quorum, or Pacemaker has shown no "
             "sign of life on the writer's host for this long, mmm_mond has made the server "
             "read-only, or killed it. Without fencing, another host that is to "
-            "take over waits five seconds longer than this. The lease does not apply in "
+            "take over waits five seconds longer than this. The timeout does not apply in "
             "maintenance, nor to a lack of quorum with no-quorum-policy=ignore or freeze. Use the "
             "same value on all hosts, and more than twice corosync's token time-out. 0: off.",
         .reloadable = true,

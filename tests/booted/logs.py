@@ -25,7 +25,7 @@ TRUE_AFTER = {
     "cut": (r"corosync has not answered|has (had )?no quorum", r"could not make the server read-only, killing it instead",
             r"the server \(pid \d+\) has ended: reporting the failure to the cluster"),
     "fenced": (r"the host may have been fenced", r"the host has to rejoin the cluster", r"making the writer read-only",
-               r"the host lease has run out"),
+               r"the fencing lease has run out"),
     "blackout": (*POWER, *WITHOUT_REPLICA),
     "accepted": (r"may lack transactions that it acknowledged", r"does not answer and may hold",
                  r"the promotion is waiting", r"quarantined: "),

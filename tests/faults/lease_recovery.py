@@ -254,7 +254,7 @@ def the_writer_is_cut_off_for_a_moment_in_passive_mode(scene):
     scene.net(scene.writer_, "cut")
     scene.wait_for("a request to fence it",
                    lambda: any("Requesting fencing" in scene.new_log(node) for node in scene.nodes))
-    scene.wait_for("its lease to run out", lambda: "host lease has run out" in scene.new_log(scene.writer_))
+    scene.wait_for("its lease to run out", lambda: "fencing lease has run out" in scene.new_log(scene.writer_))
     scene.net(scene.writer_, "heal")
     scene.writes_go_on()
     scene.wait(f"node={scene.writer_}:online", 120)

@@ -161,7 +161,7 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
     """mmm_mond is killed and upgraded, Corosync pauses for 2 s, the processors are busy, and in maintenance all
     daemons restart."""
     writer, mond = scene.writer_, "/usr/lib/mmm-ha/mmm_mond"
-    logged = scene.lab("logs", writer).count("the host lease has run out")
+    logged = scene.lab("logs", writer).count("the fencing lease has run out")
     busy = "for i in $(seq 20); do timeout 6 sh -c 'while :; do :; done' & done; wait"
     for work in ("pkill -KILL -x mmm_mond", f"cp -p {mond} {mond}.new && mv {mond}.new {mond}",
                  "pkill -KILL -x mmm-lease", "pkill -STOP -x corosync; sleep 2; pkill -CONT -x corosync", busy):
@@ -177,16 +177,16 @@ def without_a_switch_ordinary_work_trips_no_lease(scene):
     assert scene.sql(writer, "SELECT @@read_only") == "0"
     scene.shell(writer, "crm_resource --wait; pcs property unset maintenance-mode", within=120)
     await_leases(scene)
-    assert scene.lab("logs", writer).count("the host lease has run out") == logged
+    assert scene.lab("logs", writer).count("the fencing lease has run out") == logged
 
 
 @by_lease(longest=10, servers=(MARIADB,), timeouts=True)
 def without_a_switch_mmm_mond_stands_still(scene):
     """The writer's lease runs out, and clients wait until a monitor has started the daemon anew."""
     await_leases(scene)
-    before = scene.lab("logs", scene.writer_).count("has not renewed the host lease")
+    before = scene.lab("logs", scene.writer_).count("has not renewed the fencing lease")
     scene.shell(scene.writer_, "pkill -STOP -x 'mmm_mond|mmm-lease'")
-    scene.logs(scene.writer_, "has not renewed the host lease", before=before)
+    scene.logs(scene.writer_, "has not renewed the fencing lease", before=before)
     scene.writes_go_on()
 
 

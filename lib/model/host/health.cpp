@@ -91,7 +91,7 @@ std::string why_not_primary(Writing writing)
     case Writing::closed:
         return "the server was promoted, but is read-only now";
     case Writing::without_lease:
-        return "the writer's lease has expired: it has lost contact with the cluster, or quorum";
+        return "the self-demotion timeout has passed without quorum or contact with the cluster";
     case Writing::open:
         break;
     }

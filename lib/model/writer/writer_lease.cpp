@@ -101,7 +101,7 @@ lease_against_token(milliseconds lease, milliseconds token, std::string_view res
         return std::nullopt;
     }
     return Advice{
-        cat("the writer's lease (",
+        cat("the self-demotion timeout (parameter lease, ",
             lease.count() / 1000,
             " s) is not longer than twice Corosync's token (",
             token.count(),

@@ -120,7 +120,7 @@ Result<Checked> remove_reloaded_lease(const mysql::Settings& settings, const ocf
     // Asked again afterwards, because a lease that begins is noted before it has rules.
     if (!is_held() && mysql::has_lease_rules(settings.port) && !is_held()) {
         log::notice(
-            "removing the nftables rules of an old host lease, which a reload has brought back");
+            "removing the nftables rules of an old fencing lease, which a reload has brought back");
         RETURN_IF_ERROR(mysql::remove_stale_lease_rules(settings.port));
     }
     return Checked();

@@ -3,6 +3,7 @@
 #include "ocf-agent/mysql/following/next_writer.h"
 
 #include "lib/base/cat.h"
+#include "lib/base/format.h"
 #include "lib/base/log.h"
 #include "lib/base/text.h"
 #include "lib/node/agent_state.h"
@@ -207,11 +208,8 @@ void follow_new_writer(const ocf::Call& call)
         if (wait_for_opening(call, writer, Deadline::after(opening_budget))) {
             settle_behind(call, settings, writer, promotion);
         } else {
-            log::notice(
-                cat(writer,
-                    " did not become writable: its promotion has failed, so this host does not "
-                    "switch its replication to it; mmm_control why shows whether there is a writer "
-                    "now"));
+            log::notice(formatted(
+                "not switching to {}, because its promotion did not make it writable", writer));
         }
         return Result<>();
     };

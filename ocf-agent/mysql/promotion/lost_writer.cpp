@@ -126,7 +126,7 @@ wait_for(const ocf::Call& call, const Settings& settings, const std::string& wri
             return open ? still_open(writer)
                         : Error{
                               Errc::timeout,
-                              cat("the writer's lease of ",
+                              cat("the self-demotion timeout of ",
                                   writer,
                                   " outlasts the time-out of promote; raise that time-out, or "
                                   "configure fencing")};

@@ -46,7 +46,7 @@ void add_fencing_time(const LossCase& at, TimeAway& away)
     const auto by_lease = view_fencing(at.now.cluster).by_lease;
     if (std::ranges::all_of(
             at.forecast.lost, [&](const auto& host) { return contains(by_lease, host); })) {
-        add_time(away, host_lease_for({}), "more until the lost host's lease has run out");
+        add_time(away, host_lease_for({}), "more until the lost host's fencing lease has run out");
         return;
     }
     bool has_device = false;
@@ -128,7 +128,10 @@ TimeAway foresee_takeover_time(const LossCase& at)
         at.now.cluster.status.stonith_enabled &&
         std::ranges::none_of(at.now.cluster.configuration.resources, takes_silence_for_off);
     if (!is_fencing_certain && at.is_lost(at.forecast.writer_before)) {
-        add_time(away, time_to_outlast(times.lease), "until the lost writer's lease has expired");
+        add_time(
+            away,
+            time_to_outlast(times.lease),
+            "until the lost writer's self-demotion timeout has passed");
     }
     add_backlog_time(at, away);
     add_time(away, usual_takeover, "for the promotion");

@@ -88,7 +88,7 @@ TEST(AWritersHealth, EndsWithItsLeaseThoughNobodyReports)
     EXPECT_THAT(passed(signs), ElementsAre("health", "liveness"));
     EXPECT_EQ(
         ask(signs, "primary").reason,
-        "the writer's lease has expired: it has lost contact with the cluster, or quorum");
+        "the self-demotion timeout has passed without quorum or contact with the cluster");
     signs.lease_left_ms.reset();
     EXPECT_TRUE(ask(signs, "primary").yes);
 }
