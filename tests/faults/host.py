@@ -82,7 +82,7 @@ def a_host_stands_still_for_a_moment(scene):
     scene.wait_back(scene.writer_)
 
 
-@scenario(servers=BOTH, longest=90)
+@scenario(moves=Either(0, 1, FIRST_READY), servers=BOTH, longest=90)
 def power_off_all(scene):
     """All hosts lose their power at once under writes, and come back in an order chosen by the seed."""
     nodes = scene.random.sample(scene.nodes, len(scene.nodes))

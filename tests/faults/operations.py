@@ -6,7 +6,7 @@ from support.lab_cluster import LabError
 from faults.forecasts import forecasts
 from faults.host import switch_on
 from faults.process import FAULT_POINT
-from faults.scenario import AT_A_RANDOM_MOMENT, BOTH, Either, scenario
+from faults.scenario import AT_A_RANDOM_MOMENT, BOTH, FIRST_READY, Either, scenario
 
 
 def server_processes(scene):
@@ -33,7 +33,7 @@ def planned_moves_back_and_forth(scene):
         scene.writes_go_on()
 
 
-@scenario(moves=2, servers=BOTH, longest=28)
+@scenario(moves=Either(1, 2, FIRST_READY), servers=BOTH, longest=28)
 def the_new_writer_dies_right_after_a_failover(scene):
     """The writer is killed, and its successor as soon as it is open."""
     scene.kill(scene.writer_)

@@ -70,6 +70,9 @@ def create_once(scene):
     if not scene.sql(writer, f"SHOW DATABASES LIKE '{SCHEMA}'"):
         account = scene.sql(writer, "SELECT CONCAT('app@', QUOTE(Host)) FROM mysql.user WHERE User = 'app'")
         scene.sql(writer, "; ".join(statements(scene.is_mariadb, account)))
+        # A new writer leaves an event off that was created in the last moment before a failover.
+        recorded = "crm_attribute --lifetime=forever --name=mmm-events-mysql --query --quiet --default="
+        scene.wait_for("the record of the site's event", lambda: f"{SCHEMA}.trim_audit" in scene.shell(writer, recorded))
 
 
 def start_writes(scene):

@@ -6,6 +6,7 @@ import os
 import statistics
 import time
 
+from faults import ordinary_site
 from faults.breakages import (AUTO, DATA, a_day_passes, after_a_kill, at_full_strength, by_hand, damage, empty,
                               purge_log, rebuilds_of, rebuilt, stop_appliers, stopped)
 from faults.scenario import ANY, BOTH, scenario
@@ -165,6 +166,7 @@ def a_former_writer_gives_up_an_unconfirmed_statement(scene):
     writer = scene.writer_
     logs = scene.sql(writer, "SELECT @@log_bin_basename")
     # Commits that wait would keep the statement out of the log.
+    ordinary_site.stop_writes(scene)
     with rebuilt(scene, writer, "quarantined"), scene.session(writer, "LOCK TABLES app.writes READ; DO SLEEP(99)"):
         scene.wait_for("the lock", lambda: "User sleep" in scene.sql(writer, "SHOW PROCESSLIST"))
         scene.cut_replication(writer, scene.other, "slave1")

@@ -101,6 +101,7 @@ class Lane:
     def _play(self, scenario, scene, run):
         scene.wait_until_whole()
         scene.forget_flaps()
+        scene.expects_quarantine = scenario.quarantines
         if scenario.has_site:
             ordinary_site.create_once(scene)
         truth, promise = Truth(scene), PromisedFailover(scene)

@@ -13,6 +13,7 @@ import time
 from support.lab_cluster import (ADDRESSES, NODES, PROGRAM, RATE, LabCluster, LabError, Writes, environment,
                                  reason_code_of, verdict_of)
 from support.lab_queries import LabQueries
+from support.waiting import LONGEST_PAUSE
 
 from faults import evidence, ordinary_site
 from faults.new_words import as_taken_by
@@ -45,6 +46,7 @@ class Scene(LabCluster):
         self.ordered_stops = []
         self.clients = []  # each that was started; the last one is `run`
         self.has_site = False
+        self.expects_quarantine = False
         self.site_writes = contextlib.ExitStack()
         self.broken = []
         self.declared = {}  # fields of the Scenario that depend on the seed or the server
@@ -113,7 +115,25 @@ class Scene(LabCluster):
 
     def troubled_hosts(self):
         """Those that are not ONLINE, without those that an operator sets online now."""
-        return [host for host in self.not_online() if not self.set_online_if_flapping(host)]
+        return [host for host in self.not_online() if not (self.set_online_if_flapping(host) or self.rebuild_for_site(host))]
+
+    def rebuild_for_site(self, node):
+        """Any fault may catch the site's write to a table that cannot be rolled back. The quarantine is right then,
+        and the host is cloned at once, so that the scenario can go on. Returns True in that case."""
+        is_due = (self.has_site and not self.expects_quarantine and node not in self.kept_apart
+                  and self.reason_code(node) == "quarantine" and ordinary_site.explains_quarantine(self, node))
+        if is_due:
+            self.broken += evidence.check_quarantine(self, node, self.writer())
+            self.follow_advice(node)
+        return is_due
+
+    def wait(self, condition, within=60):
+        try:
+            super().wait(condition, within)
+        except LabError:
+            if not any([self.rebuild_for_site(node) for node in self.nodes if node in condition]):
+                raise
+            super().wait(condition, within)
 
     # Faults
 
@@ -371,9 +391,10 @@ class Scene(LabCluster):
         """Looks all that time whether it stays so."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
+            asked = time.monotonic()
             if not check():
                 raise LabError(f"{what}: not for {seconds} s")
-            time.sleep(STEP)
+            time.sleep(min(max(STEP, 4 * (time.monotonic() - asked)), LONGEST_PAUSE))  # leaves the cluster the processor
 
     def set_online_if_flapping(self, node):
         """True when it was flapping. The judge fails a scenario that has not declared this."""
@@ -397,7 +418,7 @@ class Scene(LabCluster):
         if verdict == "AWAITING_RECOVERY" and reason_code_of(attributes) == "flapping":
             self.set_online_if_flapping(node)
             return None
-        return verdict
+        return None if verdict == "AWAITING_RECOVERY" and self.rebuild_for_site(node) else verdict
 
     def wait_back(self, node, within=120, is_apart=lambda: False):
         """The host serves again, or is kept apart: then it is cloned in the end, and the judge is told."""
@@ -435,7 +456,10 @@ class Scene(LabCluster):
                 self.broken += evidence.check_quarantine(self, node, writer)
                 if ordinary_site.explains_quarantine(self, node):
                     self.found_apart.remove((node, "quarantine"))
-            self.follow_advice(node)
+            if self.verdict_on(node) == "ONLINE":  # the scenario cleans up after itself
+                self.run_on(writer, "mmm_clone", node, within=300)
+            else:
+                self.follow_advice(node)
 
     def environment(self):
         return environment(self.lab_name)

@@ -109,7 +109,8 @@ def the_writers_host_shuts_down(scene):
     switch_on(scene, scene.writer_)
 
 
-@scenario(moves=Either(0, 1, "M2 may be the writer already"), servers=BOTH, longest=69)
+@scenario(moves=Either(0, 1, "M2 may be the writer already"), servers=BOTH, longest=69,
+          has_site=False)  # with MyISAM tables, the master whose comparison ends first is promoted
 def the_last_writer_is_preferred_after_a_power_cut(scene):
     """The second of `masters` is the writer and the first one is behind when all hosts lose their power. The last writer opens again."""
     first, second = sorted((scene.writer_, scene.other))
