@@ -77,6 +77,28 @@ read_stalls(const std::string& tools, const std::string& pid_file, Deadline dead
     return stalls;
 }
 
+model::PingCounts read_ping_counts(const std::string& tools, Deadline deadline)
+{
+    const auto output =
+        run_program({cat(tools, "/corosync-cmapctl"), "-m", "stats", "stats.knet.node"}, deadline);
+    const auto number_after = [](std::string_view name, std::string_view word) {
+        return parse_number<std::uint32_t>(word.substr(std::min(name.size(), word.size())));
+    };
+    model::PingCounts counts;
+    for (const auto& line : split(output ? output->standard_output : "", "\n")) {
+        const auto words = split(line, ". "); // "stats.knet.node2.link0.tx_ping_packets (u64) = 7"
+        constexpr std::size_t counter_at = 4;
+        const auto name = words.size() > counter_at ? words[counter_at] : "";
+        if (name == "tx_ping_packets" || name == "rx_pong_packets") {
+            auto& link = counts[number_after("node", words[2]).value_or(0)]
+                               [number_after("link", words[3]).value_or(0)];
+            (name == "tx_ping_packets" ? link.sent : link.answered) =
+                parse_number<std::uint64_t>(words.back()).value_or(0);
+        }
+    }
+    return counts;
+}
+
 bool has_quorum_device(const std::string& tools, Deadline deadline)
 {
     const auto output =

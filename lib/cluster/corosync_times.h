@@ -6,6 +6,7 @@
 #include "lib/base/deadline.h"
 #include "lib/base/result.h"
 #include "lib/model/cluster/cluster_timing.h"
+#include "lib/model/writer/packet_loss.h"
 
 #include <string>
 
@@ -19,6 +20,9 @@ read_notice_time(const std::string& tools, Deadline deadline);
 /// own start takes, when the host is no member yet. That is left out, by the age of its `pid_file`.
 Result<std::vector<model::Stall>>
 read_stalls(const std::string& tools, const std::string& pid_file, Deadline deadline);
+
+/// Empty if Corosync does not say.
+model::PingCounts read_ping_counts(const std::string& tools, Deadline deadline);
 
 /// False also when Corosync does not say.
 bool has_quorum_device(const std::string& tools, Deadline deadline);

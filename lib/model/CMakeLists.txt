@@ -31,5 +31,5 @@ mmm_library(mmm_model
     promotion/stored_inputs.cpp term/final_position.cpp writer/semi_sync_change.cpp following/lost_by_writer.cpp
     server/shown_value.cpp server/server_options.cpp server/data_directory.cpp server/error_causes.cpp host/check_schedule.cpp
     server/restart_changes.cpp host/known_backups.cpp host/reported_settings.cpp writer/host_lease.cpp cluster/lease_fencing.cpp
-    server/secret_settings.cpp server/advice.cpp)
+    server/secret_settings.cpp server/advice.cpp writer/packet_loss.cpp)
 target_link_libraries(mmm_model PUBLIC mmm_base)

@@ -10,6 +10,7 @@
 #include "lib/cluster/corosync_times.h"
 #include "lib/cluster/membership.h"
 #include "lib/cluster/process_group.h"
+#include "lib/model/writer/packet_loss.h"
 #include "lib/node/client_hold.h"
 #include "ocf-agent/mond/fenced_server.h"
 #include "ocf-agent/mond/other_leases.h"
@@ -107,6 +108,9 @@ private:
     {
         const auto renewed = renew(Deadline::after(longest_renewal));
         RETURN_IF_ERROR(renewed);
+        if (!*renewed) {
+            leave_if_losing_packets();
+        }
         if (*renewed || enforce_at_.passed()) {
             enforce();
         }
@@ -125,6 +129,26 @@ private:
             }
         }
         return {};
+    }
+
+    void leave_if_losing_packets()
+    {
+        const auto now_ms = uptime_ms();
+        if (!lease_.is_held() || !lease_.ended.empty() || lease_.maintenance.is_on ||
+            lease_.left(now_ms).count() > 0 || !loss_.needs_sample(now_ms)) {
+            return;
+        }
+        auto counts =
+            cluster::read_ping_counts("/usr/sbin", Deadline::after(2 * model::renewal_interval));
+        if (!counts.empty()) {
+            loss_.add(std::move(counts), now_ms);
+        }
+        if (loss_.is_this_hosts()) {
+            loss_ = {};
+            lease_.end("this host loses so many packets that Corosync cannot work");
+            lease_.until_ms = now_ms; // the monitor counts from this time
+            enforce();
+        }
     }
 
     void read_length()
@@ -176,7 +200,8 @@ private:
 
     void serve_without_lease()
     {
-        log::notice("the server now answers without a host lease, so the lease cannot fence it");
+        log::notice(
+            "the server now answers without a fencing lease, so lease fencing cannot stop it");
         give_up(false);
     }
 
@@ -307,9 +332,9 @@ private:
         }
         if (has_run_out) {
             log::warning(
-                "the host lease has run out, so clients wait until Corosync passes a renewal");
+                "the fencing lease has run out, so clients wait until Corosync passes a renewal");
         } else {
-            log::notice("the host lease is renewed, and clients are served again");
+            log::notice("the fencing lease is renewed, and clients are served again");
             mysql::wake_held_clients(settings_.port);
         }
     }
@@ -333,6 +358,7 @@ private:
     const std::function<model::LeasePolicy()>& read_policy_;
     model::LeasePolicy policy_;
     model::HostLease lease_;
+    model::PacketLoss loss_;
     OtherLeases others_;
     FencedServerStopper stopper_;
     std::optional<cluster::Membership> membership_;

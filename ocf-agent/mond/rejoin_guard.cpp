@@ -49,6 +49,36 @@ int knock(const net::IpAddress& address, std::uint16_t port)
     return net::Knock(address, port).outcome(Deadline::after(peer_probe_budget));
 }
 
+/// Waits for a first answer up to `tries` times.
+PeerState probe_often(int tries, const std::function<bool()>& answers)
+{
+    constexpr int series = 20;
+    while (!answers()) {
+        if (--tries == 0) {
+            return PeerState::unreachable;
+        }
+    }
+    for (int count = 1; count < series; ++count) {
+        if (!answers()) {
+            return PeerState::lossy;
+        }
+    }
+    return PeerState::reachable;
+}
+
+/// A firewall may drop pings, or limit their rate.
+PeerState probe_network(const net::IpAddress& address, int tries)
+{
+    const auto pinged = probe_often(tries, [&] {
+        return net::answers_ping(address, Deadline::after(peer_probe_budget)).value_or(false);
+    });
+    return pinged == PeerState::reachable ? pinged : std::max(pinged, probe_often(tries, [&] {
+                                                                  return std::ranges::contains(
+                                                                      std::array{0, ECONNREFUSED},
+                                                                      knock(address, pcsd_port));
+                                                              }));
+}
+
 class RejoinGuard {
 public:
     RejoinGuard(const mysql::Settings& settings, const std::vector<std::uint32_t>& peers)
@@ -88,9 +118,12 @@ public:
 private:
     PeerState probe(const net::IpAddress& address)
     {
-        if (!net::answers_ping(address, Deadline::after(peer_probe_budget)).value_or(false) &&
-            !std::ranges::contains(std::array{0, ECONNREFUSED}, knock(address, pcsd_port))) {
-            return PeerState::unreachable;
+        // Further tries would delay the return after a complete outage.
+        constexpr int tries_after_loss = 4;
+        if (const auto state = probe_network(address, has_seen_loss_ ? tries_after_loss : 1);
+            state != PeerState::reachable) {
+            has_seen_loss_ |= state == PeerState::lossy;
+            return state;
         }
         if (!trust_acceptance_until_.passed()) {
             return PeerState::serving;
@@ -109,9 +142,9 @@ private:
         for (const auto& links : peers_) {
             auto state = PeerState::unreachable;
             for (const auto& address : links) {
-                state = state == PeerState::unreachable ? probe(address) : state;
+                state = state < PeerState::reachable ? std::max(state, probe(address)) : state;
             }
-            if (state == PeerState::unreachable) {
+            if (state < PeerState::reachable) {
                 unreachable_.push_back(net::to_text(links.front()));
             }
             states.push_back(state);
@@ -146,7 +179,8 @@ private:
             log::warning(
                 cat("this host stays out of the cluster until it can reach ",
                     join(unreachable_, " and "),
-                    " again; check the network, or, if that node is gone permanently, run: pkill "
+                    " without packet loss; check the network, or, if that node is gone "
+                    "permanently, run: pkill "
                     "mmm-rejoin"));
         } else {
             log::notice("this host may rejoin the cluster");
@@ -157,6 +191,7 @@ private:
     Deadline trust_acceptance_until_ = Deadline::after({});
     std::vector<std::vector<net::IpAddress>> peers_;
     std::vector<std::string> unreachable_;
+    bool has_seen_loss_ = false;
     bool is_isolated_ = false;
     bool was_waiting_ = false;
 };

@@ -56,7 +56,8 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
     const auto& resource = call.environment.resource;
     auto lease = read_host_lease(resource);
     if (lease.is_neglected(uptime_ms()) && !call.environment.is_delegated) {
-        log::warning("mmm_mond has not renewed the host lease, so clients wait: starting it again");
+        log::warning(
+            "mmm_mond has not renewed the fencing lease, so clients wait: starting it again");
         log::failure(end_mond(resource, call.deadline));
         // Only once: if Corosync is what hangs, the new daemon must get to close the writer.
         lease = read_host_lease(resource);
@@ -66,10 +67,17 @@ std::optional<Outcome> look_at_lease(const ocf::Call& call)
     if (lease.ended.empty()) {
         return std::nullopt;
     }
-    // Pacemaker is about to stop the resource anyway. It can hang for a minute if a monitor fails
-    // while it is being cancelled. Only a running mmm_mond ends this wait if no stop comes.
-    if (lease.awaits_parking && ProcessLock::holder(mond_lock_path(resource)) &&
-        !cluster::PacemakerTools().has_quorum(call.deadline.within(tool_budget)).value_or(true)) {
+    // The host keeps away from the others, so it has no quorum within one lease length, and
+    // Pacemaker stops the resource anyway. It can hang for 80 s if a monitor fails while it is
+    // being cancelled. Only a running mmm_mond ends this wait if no stop comes.
+    const auto is_leaving = [&] {
+        constexpr std::int64_t margin_ms = 1000;
+        return uptime_ms() < lease.until_ms + lease.length_ms + margin_ms ||
+               !cluster::PacemakerTools()
+                    .has_quorum(call.deadline.within(tool_budget))
+                    .value_or(true);
+    };
+    if (lease.awaits_parking && ProcessLock::holder(mond_lock_path(resource)) && is_leaving()) {
         return Outcome::of(
             call.environment.expects_promoted() ? ExitCode::promoted : ExitCode::success);
     }

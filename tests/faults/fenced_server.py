@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: mmm-ha contributors
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A host that was fenced by its lease answers no client, whatever happens to its firewall."""
-from faults import host, known_faults
+from faults import host
 from faults.leases import await_failover, await_leases, await_return, by_lease
 from faults.outsider import password
 from support.lab_cluster import PROGRAM
@@ -38,7 +38,7 @@ def a_fenced_host_without_pacemaker_stops_its_server(scene):
     host.switch_on(scene, scene.writer_)
 
 
-@by_lease(moves=1, longest=10, timeouts=True, known_fault=known_faults.STUCK_STOP)
+@by_lease(moves=1, longest=10, timeouts=True)
 def a_fenced_host_with_a_frozen_corosync_survives_a_flush(scene):
     """The writer cannot know that it was fenced. Its lease has run out, and a flush does not remove that rule."""
     await_leases(scene)

@@ -7,7 +7,7 @@ import time
 
 from faults import host, network
 from faults.cancels import only_clients_reach
-from faults.scenario import BOTH, LOSSLESS, MARIADB, Either, enter_again, scenario
+from faults.scenario import BOTH, LOSSLESS, MARIADB, ONLY_COPY, Either, enter_again, scenario
 from support import slow_server
 
 WITH_A_VOTER = ("--nodes", "M1,M2", "--third-vote", "voter", *LOSSLESS)
@@ -106,9 +106,10 @@ def without_a_switch_the_writers_host_stands_still(scene):
 
 
 @by_lease(moves=Either(0, 2, "the slave is lost just before or just after the promotion"), longest=61,
-          fails_promotions=True, restarts=1)
+          fails_promotions=True, restarts=1, stops_writes=ONLY_COPY)
 def without_a_switch_a_second_host_is_lost_during_the_failover(scene):
-    """The slave loses its power when the others have just missed the writer, and returns first."""
+    """The slave loses its power when the others have just missed the writer, and returns first. Unless the failover was
+    quicker, the slave may have lost acknowledged commits with its power."""
     await_leases(scene)
     with only_clients_reach(scene, scene.writer_):
         scene.wait(f"node={scene.writer_}:offline")

@@ -5,8 +5,8 @@ import contextlib
 import time
 
 from support.lab_cluster import WRITER_IP, LabError
+from support.waiting import patient
 
-from faults import known_faults
 from faults.scenario import BOTH, COROSYNC_CHOOSES, Either, scenario
 
 RING = "udp dport 5405"
@@ -168,16 +168,29 @@ def a_slow_network(scene):
     scene.net(scene.writer_, "heal")
 
 
-@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=23, timeouts=True, known_fault=known_faults.LOSSY_HOST)
+@scenario(moves=Either(0, 1, COROSYNC_CHOOSES), longest=30, timeouts=True, restarts=1)
 def a_very_bad_network(scene):
-    """Thirty in a hundred frames of the writer's host are lost, the rest is late: it may be given up, nothing is lost."""
-    scene.net(scene.writer_, "delay", "50")
-    scene.net(scene.writer_, "loss", "30")
-    began = scene.run.acknowledged()[-1]
-    scene.wait_for("ten seconds of it", lambda: scene.run.acknowledged()[-1] > began + 10, 60)
-    scene.net(scene.writer_, "heal")
-    for node in scene.nodes:
-        scene.wait_back(node)
+    """Thirty in a hundred frames of the writer's host are lost, the rest is late. It leaves, and stays away until the repair."""
+    lose_many_frames(scene, scene.writer_)
+
+
+@scenario(moves=Either(0, 1, "the writer may demote itself before the slave has left"), longest=30, timeouts=True, restarts=1)
+def a_slave_has_a_very_bad_network(scene):
+    """The same for the slave, without which the masters' ring works."""
+    lose_many_frames(scene, "slave1")
+
+
+def lose_many_frames(scene, node):
+    scene.net(node, "delay", "50")
+    scene.net(node, "loss", "30")
+    scene.wait(f"node={node}:fenced", 60)
+    scene.writes_go_on()
+    began = time.time()
+    scene.writes_for(20)
+    assert scene.run.interruption(began) < patient(2000), f"{node} has disturbed the cluster again"
+    scene.net(node, "heal")
+    for each in scene.nodes:
+        scene.wait_back(each)
     scene.writes_go_on()
 
 

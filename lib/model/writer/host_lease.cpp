@@ -184,11 +184,12 @@ bool stays_parked(bool has_pacemaker, std::chrono::milliseconds quorate_for)
 
 RejoinStep next_rejoin_step(const std::vector<PeerState>& peers)
 {
-    if (!std::ranges::contains(peers, PeerState::unreachable)) {
+    const auto has = [&](PeerState state) { return std::ranges::contains(peers, state); };
+    if (!has(PeerState::unreachable) && !has(PeerState::lossy)) {
         return RejoinStep::finish;
     }
-    return std::ranges::contains(peers, PeerState::serving) ? RejoinStep::stay_away
-                                                            : RejoinStep::allow;
+    const bool loses_packets = has(PeerState::lossy) && !has(PeerState::reachable);
+    return has(PeerState::serving) || loses_packets ? RejoinStep::stay_away : RejoinStep::allow;
 }
 
 void HeardLeases::hear(std::uint32_t node, std::chrono::milliseconds length, std::int64_t at_ms)

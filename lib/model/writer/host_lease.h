@@ -146,6 +146,7 @@ bool stays_parked(bool has_pacemaker, std::chrono::milliseconds quorate_for);
 /// What a host that may have been fenced finds when it probes a former member.
 enum class PeerState {
     unreachable,
+    lossy, ///< some probes get an answer, and some do not
     reachable,
     serving ///< its server answers, or its mmm_mond keeps this host out, which it does only with
             ///< quorum
@@ -158,7 +159,8 @@ enum class RejoinStep {
 };
 
 /// A node that reaches only some members makes Corosync form its ring again and again, which stops
-/// all renewals. It stays away only on evidence, because the others may need its vote.
+/// all renewals, and so does one that loses packets. It stays away only on evidence, because the
+/// others may need its vote.
 RejoinStep next_rejoin_step(const std::vector<PeerState>& peers);
 
 /// What a host knows of the other hosts' leases.

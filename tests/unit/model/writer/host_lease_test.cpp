@@ -232,6 +232,9 @@ TEST(AFencedHost, StaysAwayOnlyWhileItWouldDisturbAHostThatServes)
     EXPECT_EQ(next_rejoin_step({reachable, unreachable}), RejoinStep::allow);
     EXPECT_EQ(next_rejoin_step({unreachable, unreachable}), RejoinStep::allow);
     EXPECT_EQ(next_rejoin_step({reachable, serving}), RejoinStep::finish);
+    EXPECT_EQ(next_rejoin_step({lossy, lossy}), RejoinStep::stay_away);
+    EXPECT_EQ(next_rejoin_step({lossy, unreachable}), RejoinStep::stay_away);
+    EXPECT_EQ(next_rejoin_step({lossy, reachable}), RejoinStep::allow); // the other one loses them
 }
 
 TEST(TheLeaseOfALostHost, IsUnknownToAHostThatHasBeenWithoutQuorum)
