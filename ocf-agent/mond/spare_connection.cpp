@@ -47,9 +47,14 @@ void SpareConnection::keep(
 
 void SpareConnection::make_room()
 {
-    const auto look =
-        spare_ && view_->added_connections < most_added ? db::read_client_look(*spare_) : Error{};
-    if (look && look->connected == look->limit && db::change_connection_limit(*spare_, 1)) {
+    if (!spare_ || view_->added_connections >= most_added) {
+        return;
+    }
+    const auto look = db::read_client_look(*spare_);
+    const auto is_full = look && look->connected == look->limit;
+    const auto raised = is_full ? db::change_connection_limit(*spare_, 1) : Result<>();
+    log::failure(look ? raised : look.error());
+    if (is_full && raised) {
         ++view_->added_connections;
         view_->raised_limit = look->limit + 1;
         log::warning(
@@ -64,7 +69,9 @@ Result<> SpareConnection::use(
 {
     if (spare_) {
         auto done = work(*spare_);
-        if (!done && done.error().code != Errc::query_failed) {
+        if (!done &&
+            (done.error().code == Errc::timeout || done.error().code == Errc::unreachable)) {
+            log::warning(cat("lost the spare connection: ", done.error().message));
             spare_.reset();
         }
         return done;
