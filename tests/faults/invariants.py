@@ -37,14 +37,14 @@ def new_moves(before, after):
     """All moves since, as the hosts tell them together: number -> (from, to); and where they differ."""
     seen = {move["number"] for history in before.values() for move in history["moves"]}
     moves, differing = {}, []
-    for node, history in after.items():
-        for move in history["moves"]:
-            if move["number"] in seen:
-                continue
-            told = (move["from"] or "", move["to"])
-            if moves.setdefault(move["number"], told) != told:
-                differing.append(f"I10 {node} tells of move {move['number']} that it was {told}, "
-                                 f"others {moves[move['number']]}")
+    told_moves = [(node, move, move["number"] - 1 not in {each["number"] for each in history["moves"]})
+                  for node, history in after.items() for move in history["moves"] if move["number"] not in seen]
+    # A writer that could not store its last term names the writer before that term.
+    for node, move, follows_gap in sorted(told_moves, key=lambda each: each[2]):
+        told = (move["from"] or "", move["to"])
+        known = moves.setdefault(move["number"], told)
+        if known != told and not (follows_gap and known == (node, node) and move["to"] == node):
+            differing.append(f"I10 {node} tells of move {move['number']} that it was {told}, others {known}")
     return moves, differing
 
 

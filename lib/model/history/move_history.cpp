@@ -495,6 +495,9 @@ std::string writer_before(const MoveEntry& move, const std::vector<HistoryEntry>
             last = earlier;
         }
     }
+    if (last != nullptr && last->number + 1 == move.number && last->to == move.to) {
+        return move.to; // the writer's own history may lack that term
+    }
     const bool follows_untold_term =
         move.from == move.to && last != nullptr && last->number + 1 < move.number;
     return follows_untold_term ? last->to : move.from;

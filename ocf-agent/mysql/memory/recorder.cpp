@@ -167,10 +167,13 @@ bool add_told_move(const std::string& resource, const std::string& writer, Deadl
     const config::HistoryFile history(resource);
     const auto known = history.read().value_or({});
     const auto line = ClusterMemory(resource).read_move(writer, deadline);
-    const auto entry = model::parse_entry(line);
-    const auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
+    auto entry = model::parse_entry(line);
+    auto* move = entry ? std::get_if<model::MoveEntry>(&*entry) : nullptr;
     if (move == nullptr) {
         return false;
+    }
+    if (model::writer_before(*move, known) == move->to) {
+        move->from = move->to;
     }
     const bool is_new = model::is_new_move(known, move->number, move->time_ms);
     const bool was_unfinished = read_agent_state(resource).asks_for_move_until_ms != 0;

@@ -124,6 +124,7 @@ TEST(AWriterThatFollowsItself, NamesTheWriterBeforeATermThatWasNeverReported)
     EXPECT_EQ(writer_before(again, {before, a_move(4)}), "M2");
     EXPECT_EQ(writer_before(again, {}), "M2");
     EXPECT_EQ(writer_before(a_move(5), {a_move(3)}), "M1") << "another master's term";
+    EXPECT_EQ(writer_before(a_move(5), {a_move(4)}), "M2") << "the writer has not stored its term";
 }
 
 TEST(AHistory, PutsAMoveThatIsToldLateInItsPlace)
