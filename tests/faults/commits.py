@@ -329,7 +329,9 @@ def slave_applies_waiting_commits(scene):
     scene.replica_sql("slave1", "STOP REPLICA; SET GLOBAL rpl_semi_sync_slave_enabled = 0; DO SLEEP(0.5); "
                                 "START REPLICA; DO SLEEP(0.5); STOP REPLICA")
     applied = scene.sql("slave1", "SELECT REPLACE(@@global.gtid_executed, '\\n', '')")
-    beyond = scene.sql(scene.writer_, f"SELECT GTID_SUBTRACT('{applied}', @@global.gtid_executed)")
+    question = f"SELECT GTID_SUBTRACT('{applied}', @@global.gtid_executed)"
+    # The clients that wait may have all connections.
+    beyond = scene.shell(scene.writer_, f'until mysql -Ne "{question}" 2>/dev/null; do sleep 0.2; done').strip()
     return re.search(r":\d+-\d+$", beyond)
 
 

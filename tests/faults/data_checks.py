@@ -205,6 +205,30 @@ def memory_tables_are_refilled_after_crashes_and_a_clone(scene):
     drop_and_wait(scene, "sessions")
 
 
+@scenario(has_site=False, moves=2, longest=12)
+def the_writer_dies_before_a_refill(scene):
+    """The other master has skipped changes of MEMORY rows that it lacks, and MariaDB has logged none of them there. They are
+    the writer's last transactions. No host is quarantined."""
+    fill(scene, "sessions", "(id INT PRIMARY KEY, n INT) ENGINE=MEMORY", 3)
+    scene.sql(scene.writer_, "CREATE TRIGGER app.no_refill BEFORE INSERT ON app.sessions FOR EACH ROW SET @seen = 1")
+    on_all_hosts(scene, "SELECT TRIGGER_NAME FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'app'", "no_refill")
+    scene.kill(scene.other)
+    scene.why_says(scene.other, "have been emptied")
+    scene.assert_replicates(scene.other, scene.writer_)
+    scene.sql(scene.writer_, "UPDATE app.sessions SET n = n + 1")
+    scene.writes_go_on()
+    scene.stop_clients()
+    scene.sql(scene.writer_, "UPDATE app.sessions SET n = n + 1; UPDATE app.sessions SET n = n + 1")
+    scene.kill(scene.writer_)
+    scene.wait(f"writer={scene.other}")
+    scene.start_client()
+    scene.wait_back(scene.writer_)
+    scene.wait_for(lambda: f"the end of the new writer's doubt: {scene.control('compare', '--auto', node=scene.other)}",
+                   lambda: not doubts_of(scene, scene.other), 20)
+    scene.move_to(scene.writer_)  # I4 goes by the writer's binary log
+    drop_and_wait(scene, "sessions")
+
+
 @scenario(has_site=False, servers=BOTH, longest=8)
 def a_memory_table_has_more_room_on_the_writer(scene):
     """Its session has raised max_heap_table_size, which is not replicated. The replicas get the same rows and room,

@@ -17,9 +17,7 @@ def server_processes(scene):
 @scenario(moves=1, servers=BOTH, longest=4, quick=True)
 def a_planned_move(scene):
     """mmm_control move_role under writes."""
-    scene.control("move_role", "writer", scene.other)
-    scene.wait(f"writer={scene.other}")
-    scene.writes_go_on()
+    scene.move_to(scene.other)
 
 
 @scenario(moves=6, servers=BOTH, longest=2)

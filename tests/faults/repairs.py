@@ -72,6 +72,7 @@ def the_administrators_connection_is_taken_too(scene):
         scene.wait_for("a login", lambda: scene.shell(writer, f'mysql -Ne "{sleepers}"; true').strip() == "3")
     scene.wait_for("the old limit", lambda: scene.shell(writer, "mysql -Ne 'SELECT @@max_connections'; true").strip()
                    == str(limit))
+    scene.wait_for("the end of root's sessions", lambda: scene.sql(writer, sleepers) == "0", 60)  # they delay a switchover
 
 
 @scenario(longest=45, stops_writes="no replica acknowledges")

@@ -19,8 +19,12 @@ bool is_safe_to_fetch_from(const HostFacts& peer, const ServerFacts& self, const
         return false;
     }
     const auto theirs = peer.facts->executed.of_writers();
+    // The ring would bring a MySQL master's own transactions to all hosts anyway.
+    const bool shares_own = peer.is_master && self.family == ServerFamily::mysql;
+    const auto foreign =
+        shares_own ? theirs.without(theirs.written_by(peer.facts->identity)) : theirs;
     const bool has_only_recorded =
-        peer.name == last.writer || theirs.beyond_is_written_by(last.identity, last.opened);
+        peer.name == last.writer || foreign.beyond_is_written_by(last.identity, last.opened);
     return has_only_recorded &&
            theirs.covers(without_local_writes(self.held(), self.family, last)) &&
            !theirs.ahead_of(self.executed).empty();

@@ -20,7 +20,7 @@ without_local_writes(const Transactions& all, ServerFamily family, const WriterR
 
 /// Empty if `self` lacks nothing, is fetching already, or has no safe source. A safe source is
 /// read-only, has all that `self` holds, and is ahead only by transactions of the last term or of
-/// the terms before it.
+/// the terms before it. A MySQL master may also have its own.
 std::optional<ReplicateFrom> plan_peer_catch_up(
     const HostFacts& self, const std::vector<HostFacts>& peers, const WriterRecord& last);
 

@@ -59,13 +59,16 @@ Result<> run_comparison(const std::string& resource, const std::string& host, De
 
 /// DDL or a lock can spoil a comparison. Trying again is cheaper than minutes without the host.
 Result<>
-compare_with_writer(const std::string& resource, const std::string& host, Deadline deadline)
+compare_with_writer(const std::string& resource, const std::string& node, Deadline deadline)
 {
     log::notice("comparing the tables that are in doubt");
     return ask_until(
         Deadline::after(40s),
         4s,
-        [&] { return run_comparison(resource, host, deadline); },
+        [&] { // the host may be promoted meanwhile
+            const bool is_writer = read_agent_state(resource).role.writer == node;
+            return run_comparison(resource, is_writer ? "" : node, deadline);
+        },
         [&](const Result<>& ended) {
             return ended || ended.error().code != Errc::refused ||
                    read_agent_state(resource).difference.differs;
@@ -206,10 +209,9 @@ void clear_data_doubts(
     }
     if (facts.read_only ? sees_writer(state.role, facts) && state.host.checks.all_ok()
                         : call.environment.expects_promoted()) {
-        log::failure(start_job(
-            resource, jobs::comparison, [=, host = facts.read_only ? node : ""](Deadline deadline) {
-                return compare_with_writer(resource, host, deadline);
-            }));
+        log::failure(start_job(resource, jobs::comparison, [=](Deadline deadline) {
+            return compare_with_writer(resource, node, deadline);
+        }));
     }
 }
 

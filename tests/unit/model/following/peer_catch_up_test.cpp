@@ -40,6 +40,22 @@ TEST(TheLocalWritesOfMysql, AreAllThatTheLastWriterNeitherHadNorWrote)
         set(writer + ":1-9," + former + ":1-5"));
 }
 
+TEST(AHostWithoutAWriter, CatchesUpWithAMysqlMasterThatHasTruncatedItsMemoryTables)
+{
+    const std::string writer = "11111111-1111-1111-1111-111111111111";
+    const std::string own = "22222222-2222-2222-2222-222222222222";
+    WriterRecord last;
+    last.writer = "m1";
+    last.identity.uuid = writer;
+    const HostFacts self = Host("s1").has_set(writer + ":1-5");
+    HostFacts peer = Host("m2").has_set(writer + ":1-9," + own + ":1-2").known_as(own);
+
+    peer.is_master = true;
+    EXPECT_TRUE(plan_peer_catch_up(self, {peer}, last));
+    peer.is_master = false;
+    EXPECT_FALSE(plan_peer_catch_up(self, {peer}, last));
+}
+
 TEST(AHostWithoutAWriter, FetchesNothingThatTheLastWriterHasNotWritten)
 {
     EXPECT_EQ(source_for(Host("m2").has("0-1-90"), {Host("s1").has("0-1-95,0-11-96")}), "nobody");
