@@ -55,7 +55,8 @@ def move(scene):
     scene.wait("settled")
 
 
-@scenario(moves=9, servers=BOTH, longest=13, spoils=True, flaps=True)
+@scenario(moves=9, servers=BOTH, longest=13, spoils=True, flaps=True,
+          has_site=False)  # a MEMORY table stops the replication of 0.7.0
 def an_upgrade_from_the_last_release(scene):
     """All hosts get the last release, which makes both masters the writer once. Then the hosts are upgraded in turn while they
     run. With one master of each version the writer is moved, killed and switched off, in both directions."""

@@ -23,7 +23,7 @@ using testing::Field;
 using testing::IsEmpty;
 using testing::IsSupersetOf;
 
-constexpr int last_released_format = 7;
+constexpr int last_released_format = 8;
 constexpr std::array sampled_hosts{"writer", "former-writer", "slave"};
 
 /// The fields of a term's record that have a value.
