@@ -465,6 +465,10 @@ void check_online(Review& at, const Host& host)
             remark.next = advise(
                 "wait for the automatic comparison, or start it now: {}",
                 to_run("mmm_control compare {}", host.name));
+        } else if (host.why() == HostReason::flapping) { // a master keeps a score as a last resort
+            remark.next = advise(
+                "find out why it keeps failing, then {}",
+                to_run("mmm_control set_online {}", host.name));
         }
         if (host.running && host.state == HostState::hard_offline) { // behind the same firewall
             remark.because = {"writer_unreachable"};
