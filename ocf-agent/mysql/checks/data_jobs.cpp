@@ -16,6 +16,7 @@
 #include "lib/node/observe.h"
 #include "lib/node/replica_stop.h"
 #include "lib/node/term_store.h"
+#include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
 #include "ocf-agent/mysql/host/power_notes.h"
 #include "ocf-agent/mysql/jobs/job_runner.h"
@@ -123,6 +124,10 @@ Result<> catch_up_with_peers(const ocf::Call& call, const Settings& settings)
     const auto peers = observe_hosts(settings, others, call.deadline.within(peer_budget));
     const auto server = connect_local(settings, call.deadline);
     RETURN_IF_ERROR(server);
+    // A refused promotion has not applied the relay log, and the other hosts may be ahead by it.
+    if (read_agent_state(settings.resource).role.writer.empty()) {
+        apply_what_was_received(call, settings, **server);
+    }
     const auto lock = lock_replication(settings.resource, soon());
     if (!lock || !*last || !read_agent_state(settings.resource).role.writer.empty()) {
         return {};

@@ -208,15 +208,16 @@ bool is_source_of(const Settings& settings, const std::string& host, const model
 }
 
 /// All hosts shall have them, so that nobody is asked for them once the log is purged. MariaDB's
-/// stay where they are, or go round the ring: each closed server has a domain of its own.
-void tell_writer(
+/// stay where they are, or go round the ring: each closed server has a domain of its own. False if
+/// another try is worthwhile.
+bool tell_writer(
     const ocf::Call& call,
     const Settings& settings,
     const model::HostFacts& writer,
     const model::Transactions& harmless)
 {
     if (writer.facts->family == model::ServerFamily::mariadb) {
-        return;
+        return true;
     }
     auto server = connect_host(settings, writer.name, call.deadline.within(writer_answers_within));
     auto accepted =
@@ -224,6 +225,7 @@ void tell_writer(
     if (!accepted) {
         log::warning(accepted.error().message);
     }
+    return accepted || accepted.error().code == Errc::access_denied;
 }
 
 /// Those of that server that `known` lacks.
@@ -398,7 +400,9 @@ Result<std::vector<model::OwnWrite>> settle_own_writes(
         now.own_after = writer.facts->executed.written_by(self.facts->identity);
         now.own = own;
     }
-    tell_writer(call, settings, writer, own.ahead_of(writer.facts->executed));
+    if (!tell_writer(call, settings, writer, own.ahead_of(writer.facts->executed))) {
+        now.compared = notes.harmless.compared; // so that the next monitor tries again
+    }
     writer.facts->executed = writer.facts->executed.merged_with(own);
     remember_writes(resource, now);
     return Writes();
