@@ -12,7 +12,7 @@ mmm_agent(mysql
         host/shown_certificate.cpp
         recovery/launch.cpp recovery/roll_back.cpp recovery/slow_start.cpp recovery/start_pauses.cpp
         host/last_ddl.cpp host/started_tables.cpp host/unsafe_tables.cpp
-        jobs/job_runner.cpp checks/data_jobs.cpp checks/optimize_job.cpp checks/memory_room_job.cpp
+        jobs/job_runner.cpp checks/data_jobs.cpp checks/optimize_job.cpp checks/memory_room_job.cpp following/peer_catch_up_job.cpp
         recovery/slow_stop.cpp server/work_watch.cpp server/writer_need.cpp following/long_relay_log.cpp
         steps/client_locks.cpp steps/closing.cpp steps/fault_point.cpp steps/handover.cpp steps/plan_runner.cpp
         steps/event_takeover.cpp

@@ -13,6 +13,7 @@
 #include "ocf-agent/mysql/checks/monitor_checks.h"
 #include "ocf-agent/mysql/following/other_site.h"
 #include "ocf-agent/mysql/following/own_log.h"
+#include "ocf-agent/mysql/following/peer_catch_up_job.h"
 #include "ocf-agent/mysql/following/reconcile.h"
 #include "ocf-agent/mysql/following/salvage.h"
 #include "ocf-agent/mysql/host/judge.h"
@@ -140,6 +141,7 @@ void tend_host(
     settle_power_loss(call, facts);
     report_notes(call, settings);
     judge_server(call, settings, server, facts, {});
+    catch_up_for_comparison(call, settings, facts);
     clear_data_doubts(call, settings, server, facts);
     look_at_neighbours(call, settings, facts);
     check_report(call);

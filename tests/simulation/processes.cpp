@@ -11,6 +11,7 @@
 #include "lib/node/server_connections.h"
 #include "ocf-agent/mysql/checks/data_jobs.h"
 #include "ocf-agent/mysql/checks/monitor_checks.h"
+#include "ocf-agent/mysql/following/peer_catch_up_job.h"
 #include "ocf-agent/mysql/host/awaited_data.h"
 #include "ocf-agent/mysql/host/data_doubts.h"
 #include "ocf-agent/mysql/host/defects.h"
@@ -322,6 +323,11 @@ Result<bool> wait_for_workers(
     Deadline deadline)
 {
     return server.wait_until_applied(goal, deadline);
+}
+
+void catch_up_for_comparison(
+    const ocf::Call& /*call*/, const Settings& /*settings*/, const model::ServerFacts& /*facts*/)
+{
 }
 
 void clear_data_doubts(

@@ -11,8 +11,8 @@
 namespace mmm::mysql {
 
 /// For the monitor. While this host's data is in doubt, compares it with the writer's, which also
-/// refills MEMORY tables. While all masters refuse their promotion, the hosts catch up with each
-/// other, and each master compares its data with that of the other hosts.
+/// refills MEMORY tables. While all masters refuse their promotion, each master compares its data
+/// with that of the other hosts.
 void clear_data_doubts(
     const ocf::Call& call,
     const Settings& settings,

@@ -7,6 +7,7 @@
 #include "lib/base/encoded_field.h"
 #include "lib/base/format.h"
 #include "lib/base/housekeeping.h"
+#include "lib/model/cluster/cluster_view.h"
 #include "lib/model/following/repair.h"
 #include "lib/model/server/preflight.h"
 #include "lib/model/stored/stored_state.h"
