@@ -6,7 +6,6 @@ import json
 import re
 import time
 
-from faults import known_faults
 from faults.host import switch_on
 from faults.outsider import outsider, password
 from faults.scenario import AVAILABLE, BOTH, MYSQL, Either, scenario
@@ -77,8 +76,7 @@ def lock(scene, node, statements):
     scene.wait_for("the end of the lock", is_released)
 
 
-@scenario(moves=Either(6, 8, "MySQL has six kinds of locks, and MariaDB eight"), servers=BOTH, longest=18, flaps=True,
-          known_fault=known_faults.LOCKED_REPLICA)
+@scenario(moves=Either(6, 8, "MySQL has six kinds of locks, and MariaDB eight"), servers=BOTH, longest=18, flaps=True)
 def backups_lock_the_slave_at_failovers(scene):
     """Each kind of lock that backup tools take holds up the slave's applier, and the writer's host is lost: commits are back 5 s
     after the opening. On MySQL the backup goes on; on MariaDB only a lock of the whole server costs its session."""

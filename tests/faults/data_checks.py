@@ -207,11 +207,12 @@ def memory_tables_are_refilled_after_crashes_and_a_clone(scene):
 
 @scenario(has_site=False, moves=2, longest=12)
 def the_writer_dies_before_a_refill(scene):
-    """The other master has skipped changes of MEMORY rows that it lacks, and MariaDB has logged none of them there. They are
-    the writer's last transactions. No host is quarantined."""
+    """The other master has skipped changes of MEMORY rows that it lacks, and MariaDB has logged none of them.
+    They are the writer's last transactions. No host is quarantined."""
     fill(scene, "sessions", "(id INT PRIMARY KEY, n INT) ENGINE=MEMORY", 3)
     scene.sql(scene.writer_, "CREATE TRIGGER app.no_refill BEFORE INSERT ON app.sessions FOR EACH ROW SET @seen = 1")
-    on_all_hosts(scene, "SELECT TRIGGER_NAME FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'app'", "no_refill")
+    triggers = "SELECT TRIGGER_NAME FROM information_schema.TRIGGERS WHERE TRIGGER_SCHEMA = 'app'"
+    on_all_hosts(scene, triggers, "no_refill")
     scene.kill(scene.other)
     scene.why_says(scene.other, "have been emptied")
     scene.assert_replicates(scene.other, scene.writer_)
@@ -234,7 +235,8 @@ def a_memory_table_has_more_room_on_the_writer(scene):
     """Its session has raised max_heap_table_size, which is not replicated. The replicas get the same rows and room,
     also after a restart."""
     scene.sql(scene.writer_, "SET SESSION max_heap_table_size = 64 * 1024 * 1024; CREATE TABLE app.wide "
-                             "(id INT, n INT, text VARBINARY(20000)) ENGINE=MEMORY; INSERT INTO app.wide VALUES (1, 0, '')")
+                             "(id INT, n INT, text VARBINARY(20000)) ENGINE=MEMORY")
+    scene.sql(scene.writer_, "INSERT INTO app.wide VALUES (1, 0, '')")
     for step in range(11):  # 40 MB, and the usual limit is 16
         scene.sql(scene.writer_, f"INSERT INTO app.wide SELECT id + {2 ** step}, 0, '' FROM app.wide")
     rows = "SELECT COUNT(*), SUM(id) FROM app.wide"

@@ -72,7 +72,7 @@ def create_once(scene):
         scene.sql(writer, "; ".join(statements(scene.is_mariadb, account)))
         # A new writer leaves an event off that was created in the last moment before a failover.
         recorded = "crm_attribute --lifetime=forever --name=mmm-events-mysql --query --quiet --default="
-        scene.wait_for("the record of the site's event", lambda: f"{SCHEMA}.trim_audit" in scene.shell(writer, recorded))
+        scene.wait_for("the event's record", lambda: f"{SCHEMA}.trim_audit" in scene.shell(writer, recorded))
 
 
 def start_writes(scene):

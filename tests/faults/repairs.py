@@ -72,13 +72,13 @@ def the_administrators_connection_is_taken_too(scene):
         scene.wait_for("a login", lambda: scene.shell(writer, f'mysql -Ne "{sleepers}"; true').strip() == "3")
     scene.wait_for("the old limit", lambda: scene.shell(writer, "mysql -Ne 'SELECT @@max_connections'; true").strip()
                    == str(limit))
-    scene.wait_for("the end of root's sessions", lambda: scene.sql(writer, sleepers) == "0", 60)  # they delay a switchover
+    scene.wait_for("the end of root's sessions", lambda: scene.sql(writer, sleepers) == "0", 60)
 
 
 @scenario(longest=45, stops_writes="no replica acknowledges")
 def waiting_commits_hold_all_connections(scene):
-    """The only acknowledging replica has received a commit without semi-sync, and clients fill the server meanwhile. The
-    agent gets in, and acknowledges for the replica."""
+    """The only acknowledging replica has received a commit without semi-sync, and clients fill the server.
+    The agent gets in, and acknowledges for the replica."""
     writer, other = scene.writer_, scene.other
     with slave_as_a_bystander(scene):
         scene.writes_for(10)  # mmm_mond has looked at the writer
@@ -86,7 +86,8 @@ def waiting_commits_hold_all_connections(scene):
         scene.replica_sql(other, "STOP REPLICA; SET GLOBAL rpl_semi_sync_slave_enabled = 0; START REPLICA")
         with scene.connections(70):
             scene.wait_for("a full server", lambda: "Too many" in scene.new_log(writer))
-            scene.shell(writer, "until mysql -e 'CREATE DATABASE IF NOT EXISTS waits'; do sleep .2; done >/dev/null 2>&1 &")
+            scene.shell(writer, "until mysql -e 'CREATE DATABASE IF NOT EXISTS waits'; do sleep .2; done "
+                                ">/dev/null 2>&1 &")
             scene.logs(writer, "the administrators' connection is in use too")
             scene.signal(other, "CONT", "pacemaker-execd")
             scene.writes_go_on()

@@ -18,7 +18,7 @@ SANITIZED_STAGE = {"MMM_STAGE": os.path.abspath("build/stage-asan"), "MMM_SANITI
                    "MMM_PATIENCE": f"{4 * PATIENCE:g}"}
 # A commit that has passed `tests/run lint`. CI gives clang-tidy only the files that have changed since then, so move
 # this forward when that step gets slow.
-LINTED = "11156c03"
+LINTED = "aedce66b"
 COMPILE_SECONDS = 3 * 3600
 # Labs at once on two cores. With more, the labs miss their time limits, and the list is no quicker.
 RELEASE_LANES = 3 if PATIENCE < 1.5 else 2
