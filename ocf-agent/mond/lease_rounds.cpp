@@ -144,7 +144,6 @@ private:
             loss_.add(std::move(counts), now_ms);
         }
         if (loss_.is_this_hosts()) {
-            loss_ = {};
             lease_.end("this host loses so many packets that Corosync cannot work");
             lease_.until_ms = now_ms; // the monitor counts from this time
             enforce();
@@ -324,7 +323,10 @@ private:
             // After a revocation the others must first notice that this host has left, and fence
             // it.
             guard_rejoin(
-                settings_, peers_, is_revoked_ ? 3 * length_ : std::chrono::milliseconds());
+                settings_,
+                peers_,
+                is_revoked_ ? 3 * length_ : std::chrono::milliseconds(),
+                std::exchange(loss_, {}).is_this_hosts());
         }
         const bool has_run_out = lease_.left(uptime_ms()).count() == 0;
         if (std::exchange(had_run_out_, has_run_out) == has_run_out || !lease_.ended.empty()) {

@@ -49,16 +49,18 @@ int knock(const net::IpAddress& address, std::uint16_t port)
     return net::Knock(address, port).outcome(Deadline::after(peer_probe_budget));
 }
 
-/// Waits for a first answer up to `tries` times.
-PeerState probe_often(int tries, const std::function<bool()>& answers)
+/// After packet loss, one answer proves little. At other times a series could be mistaken for loss,
+/// because a firewall may limit the rate of pings.
+PeerState probe_with(const std::function<bool()>& answers, bool is_after_loss)
 {
-    constexpr int series = 20;
-    while (!answers()) {
+    constexpr int tries_after_loss = 4;
+    constexpr int series_after_loss = 20;
+    for (int tries = is_after_loss ? tries_after_loss : 1; !answers();) {
         if (--tries == 0) {
             return PeerState::unreachable;
         }
     }
-    for (int count = 1; count < series; ++count) {
+    for (int count = 1; is_after_loss && count < series_after_loss; ++count) {
         if (!answers()) {
             return PeerState::lossy;
         }
@@ -66,23 +68,27 @@ PeerState probe_often(int tries, const std::function<bool()>& answers)
     return PeerState::reachable;
 }
 
-/// A firewall may drop pings, or limit their rate.
-PeerState probe_network(const net::IpAddress& address, int tries)
+PeerState probe_network(const net::IpAddress& address, bool is_after_loss)
 {
-    const auto pinged = probe_often(tries, [&] {
+    const auto ping = [&] {
         return net::answers_ping(address, Deadline::after(peer_probe_budget)).value_or(false);
-    });
-    return pinged == PeerState::reachable ? pinged : std::max(pinged, probe_often(tries, [&] {
-                                                                  return std::ranges::contains(
-                                                                      std::array{0, ECONNREFUSED},
-                                                                      knock(address, pcsd_port));
-                                                              }));
+    };
+    const auto connect = [&] {
+        return std::ranges::contains(std::array{0, ECONNREFUSED}, knock(address, pcsd_port));
+    };
+    const auto pinged = probe_with(ping, is_after_loss);
+    return pinged == PeerState::reachable ? pinged
+                                          : std::max(pinged, probe_with(connect, is_after_loss));
 }
 
 class RejoinGuard {
 public:
-    RejoinGuard(const mysql::Settings& settings, const std::vector<std::uint32_t>& peers)
+    RejoinGuard(
+        const mysql::Settings& settings,
+        const std::vector<std::uint32_t>& peers,
+        bool is_after_loss)
         : settings_(settings)
+        , is_after_loss_(is_after_loss)
     {
         isolate(true);
         for (const auto node : peers) {
@@ -118,11 +124,8 @@ public:
 private:
     PeerState probe(const net::IpAddress& address)
     {
-        // Further tries would delay the return after a complete outage.
-        constexpr int tries_after_loss = 4;
-        if (const auto state = probe_network(address, has_seen_loss_ ? tries_after_loss : 1);
+        if (const auto state = probe_network(address, is_after_loss_);
             state != PeerState::reachable) {
-            has_seen_loss_ |= state == PeerState::lossy;
             return state;
         }
         if (!trust_acceptance_until_.passed()) {
@@ -180,18 +183,17 @@ private:
                 cat("this host stays out of the cluster until it can reach ",
                     join(unreachable_, " and "),
                     " without packet loss; check the network, or, if that node is gone "
-                    "permanently, run: pkill "
-                    "mmm-rejoin"));
+                    "permanently, run: pkill mmm-rejoin"));
         } else {
             log::notice("this host may rejoin the cluster");
         }
     }
 
     const mysql::Settings& settings_;
+    bool is_after_loss_;
     Deadline trust_acceptance_until_ = Deadline::after({});
     std::vector<std::vector<net::IpAddress>> peers_;
     std::vector<std::string> unreachable_;
-    bool has_seen_loss_ = false;
     bool is_isolated_ = false;
     bool was_waiting_ = false;
 };
@@ -201,14 +203,15 @@ private:
 void guard_rejoin(
     const mysql::Settings& settings,
     const std::vector<std::uint32_t>& peers,
-    std::chrono::milliseconds at_least)
+    std::chrono::milliseconds at_least,
+    bool is_after_loss)
 {
     if (peers.empty()) {
         return; // the process that has seen the lease end has started the guard
     }
-    log::failure(run_in_background("mmm-rejoin", {}, [settings, peers, at_least] {
+    log::failure(run_in_background("mmm-rejoin", {}, [settings, peers, at_least, is_after_loss] {
         const auto earliest = Deadline::after(at_least);
-        RejoinGuard(settings, peers).run(earliest);
+        RejoinGuard(settings, peers, is_after_loss).run(earliest);
     }));
 }
 

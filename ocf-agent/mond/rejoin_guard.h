@@ -17,6 +17,7 @@ namespace mmm::mond {
 void guard_rejoin(
     const mysql::Settings& settings,
     const std::vector<std::uint32_t>& peers,
-    std::chrono::milliseconds at_least);
+    std::chrono::milliseconds at_least,
+    bool is_after_loss);
 
 } // namespace mmm::mond

@@ -281,7 +281,8 @@ namespace mond {
 void guard_rejoin(
     const mysql::Settings& /*settings*/,
     const std::vector<std::uint32_t>& /*peers*/,
-    std::chrono::milliseconds /*at_least*/)
+    std::chrono::milliseconds /*at_least*/,
+    bool /*is_after_loss*/)
 {
 }
 
