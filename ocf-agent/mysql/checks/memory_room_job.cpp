@@ -66,7 +66,9 @@ void free_full_memory_table(
 {
     if (!has_stopped_at_full_table(facts)) {
         forget_job(settings.resource, jobs::memory_room);
-    } else if (current_order(call).kind != model::AdminOrder::Kind::offline) {
+    } else if (
+        current_order(call).kind != model::AdminOrder::Kind::offline &&
+        !read_agent_state(settings.resource).role.quarantine) {
         log::failure(start_job(settings.resource, jobs::memory_room, [=](Deadline deadline) {
             return enlarge_full_table({call.environment, call.parameters, deadline}, settings);
         }));
