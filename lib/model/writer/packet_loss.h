@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: mmm-ha contributors
 // SPDX-License-Identifier: GPL-2.0-or-later
 // A host that loses many packets is neither in Corosync's ring nor out of it, so the ring passes no
-// renewals for any host. That host has to leave by itself. Pure.
+// renewals for any host. That host must therefore leave. Pure.
 #pragma once
 
 #include <cstdint>

@@ -22,7 +22,7 @@ Result<> keep_attributes(const ocf::Call& call);
 /// The same in the background, if the host's attributes are not those of its copies.
 void keep_attributes_soon(const ocf::Call& call, const model::NameValues& attributes);
 
-/// Sets this host's attribute so that it outlasts a replacement of the whole configuration, too.
+/// Sets this host's attribute so that it survives a replacement of the whole configuration, too.
 /// Errors: those of Pacemaker's tools.
 Result<> set_kept_attribute(const ocf::Call& call, model::Stored what, const std::string& value);
 

@@ -111,7 +111,7 @@ void check_writes(Review& at, const Host& host)
     add_refusal_of_clients(at, host);
     if (at.made.findings.size() == before && !host.commit_wait) {
         const auto doubt = std::ranges::find(host.doubts, Trouble::failing, &Doubt::trouble);
-        // Without an error, only counters tell of it, and it may be the application's own affair.
+        // Without an error only counters show it, and the application may intend its rollbacks.
         const bool is_refusal = doubt != host.doubts.end() && doubt->error != 0;
         add_trouble(at, host, Trouble::failing, is_refusal ? "new clients cannot write" : "");
         if (at.made.findings.size() > before && !is_refusal) {
